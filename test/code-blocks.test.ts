@@ -8,7 +8,7 @@ import { REPOSITORY } from "./support/local-nodes.js";
 
 const SKIPPED_MAX = 12;
 
-it.each(testedPages())("every code block of %s is run by a test", (page) => {
+it.each(testedPages())("every code block in the documentation page %s is run by a test", (page) => {
   expect(() => scriptOf(page, allBlocksOf(page))).not.toThrow();
   for (const test of new Set(blocksOf(page).flatMap(({ options }) => options.by ?? []))) {
     const source = readFileSync(join(REPOSITORY, test), "utf8");
@@ -16,7 +16,7 @@ it.each(testedPages())("every code block of %s is run by a test", (page) => {
   }
 });
 
-it("few code blocks are skipped, and each has a reason", () => {
+it("only a few code blocks in the docs are exempt from testing, and each states a reason", () => {
   const reasons = testedPages().flatMap((page) =>
     blocksOf(page).flatMap(({ options }) => options.skip ?? []),
   );
@@ -24,7 +24,7 @@ it("few code blocks are skipped, and each has a reason", () => {
   expect(reasons.length, reasons.join("\n")).toBeLessThanOrEqual(SKIPPED_MAX);
 });
 
-describe("the rules for code blocks in the docs", () => {
+describe("the helpers that test code blocks in the docs", () => {
   const block = (language: string, text = "true"): string => `\`\`\`${language}\n${text}\n\`\`\`\n`;
 
   it.each([
@@ -47,7 +47,7 @@ describe("the rules for code blocks in the docs", () => {
     ["1", "12\n", false],
     ["a … b", "a \n b\n", false],
   ])(
-    "decide whether the documented output %j matches the actual output %j: %s",
+    "match documented output against actual output line by line, in order, with … as a wildcard (%j against %j: %s)",
     (expected, printed, matches) => {
       expect(new RegExp(patternOf(expected), "m").test(printed)).toBe(matches);
     },

@@ -11,7 +11,7 @@ it("every documentation page except the home page is listed exactly once in the 
   expect(listed.filter((page, i) => listed.indexOf(page) !== i)).toEqual([]);
 });
 
-it("the site includes the files that its pages link to", () => {
+it("the documentation site includes the repository files that its pages link to, and points the links at those copies", () => {
   const files = collectPages(listed.filter((page) => page !== CLIENT_REFERENCE));
   expect(files.get("terraform.md")).toContain("](./repository/examples/terraform/main.tf.md)");
   expect(files.get("repository/examples/terraform/main.tf.md")).toContain('resource "aws_dynamodb_table"');

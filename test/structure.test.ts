@@ -63,7 +63,7 @@ describe("in folders reserved for deterministic code without I/O, the linter", (
     '1; export * from "node:fs"',
     'new Worker(""); import { Worker } from "node:worker_threads"',
     'readFileSync(0); import { readFileSync } from "fs"',
-  ])("forbids %s", async (code) => {
+  ])("forbids code that uses clocks, randomness, asynchrony or I/O: %s", async (code) => {
     expect(await brokenRules(`export const x = ${code};`)).toContainEqual(
       expect.stringMatching(/^no-restricted-/),
     );
@@ -129,7 +129,7 @@ describe("the lint rules for imports say that an import", () => {
       "node/runtime/files.ts: simulated-code-imports-only-simulated-code",
     ],
     ["lead from pure code to other code", "ring/waiting.ts: pure-code-imports-only-pure-code"],
-  ])("may not %s", (_what, violation) => {
+  ])("is an error if it creates a cycle or crosses a layer boundary: it may not %s", (_what, violation) => {
     expect(violations).toContain(violation);
   });
 

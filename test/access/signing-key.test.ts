@@ -18,7 +18,10 @@ it.each([
   ["altered", `${SIGNATURE.slice(0, -1)}0`],
   ["in upper case", SIGNATURE.toUpperCase()],
   ["ended by a wide character with the right low byte", `${SIGNATURE.slice(0, -1)}\u0131`],
-])("refuses a request signature that is %s, even right after accepting the valid one", (_, signature) => {
-  expect(key.accepts(SIGNATURE, DATE, REQUEST)).toBe(true);
-  expect(key.accepts(signature, DATE, REQUEST)).toBe(false);
-});
+])(
+  "signature verification refuses a bad request signature, even right after accepting the valid one: %s",
+  (_, signature) => {
+    expect(key.accepts(SIGNATURE, DATE, REQUEST)).toBe(true);
+    expect(key.accepts(signature, DATE, REQUEST)).toBe(false);
+  },
+);

@@ -29,7 +29,7 @@ const POSTS = Object.values(ADMIN_ROUTES).flatMap((route) =>
 );
 
 it.each(POSTS)(
-  "POST %s keeps its response and log output small when any one field holds a malicious value",
+  "the admin API route POST %s keeps its response and log output small when any one field holds a malicious value",
   async (path, input) => {
     const server = await startAdminServer();
     const found: string[] = [];

@@ -45,21 +45,24 @@ function lengthOf(item: unknown): number {
   return length;
 }
 
-describe.each(Object.keys(FILES) as ImportFormat["name"][])("an imported record in %s", (name) => {
-  it("either is refused with a short error, or parses to at most its own length plus the item size limit", async () => {
-    const formats = { ...LAZY_FORMATS, within: <T>(_limitMs: number, work: () => T) => work() };
-    for (const [what, lines] of Object.entries(FILES[name])) {
-      const parser = await newLineParser({ name, delimiter: ",", header: undefined, keys: [] }, formats);
-      const line = lines.at(-1)!;
-      let item: unknown;
-      try {
-        parser.readHeader?.(lines[0]!);
-        item = parser.parse(line);
-      } catch (error) {
-        if (!(error instanceof InvalidInput)) throw error;
-        expect(error.message.length, what).toBeLessThan(200);
+describe.each(Object.keys(FILES) as ImportFormat["name"][])(
+  "a maliciously crafted record in an import file of format %s",
+  (name) => {
+    it("either is refused with a short error, or parses to at most its own length plus the item size limit", async () => {
+      const formats = { ...LAZY_FORMATS, within: <T>(_limitMs: number, work: () => T) => work() };
+      for (const [what, lines] of Object.entries(FILES[name])) {
+        const parser = await newLineParser({ name, delimiter: ",", header: undefined, keys: [] }, formats);
+        const line = lines.at(-1)!;
+        let item: unknown;
+        try {
+          parser.readHeader?.(lines[0]!);
+          item = parser.parse(line);
+        } catch (error) {
+          if (!(error instanceof InvalidInput)) throw error;
+          expect(error.message.length, what).toBeLessThan(200);
+        }
+        expect(lengthOf(item), what).toBeLessThanOrEqual(line.length + ITEM_BYTES_MAX);
       }
-      expect(lengthOf(item), what).toBeLessThanOrEqual(line.length + ITEM_BYTES_MAX);
-    }
-  });
-});
+    });
+  },
+);

@@ -32,7 +32,7 @@ async function rowBytes({ partitions }: SingleNode): Promise<number> {
 }
 
 it.each(OPERATIONS.map((operation) => [operation.name, operation] as const))(
-  "%s uses bounded CPU, storage and output when any one request field holds a malicious value",
+  "the DynamoDB operation %s uses bounded CPU, storage and output when any one request field holds a malicious value",
   async (name, operation) => {
     const inputs = SAMPLES.filter(([one]) => one === name).flatMap(([, request]) => hostileInputs(request));
     const found: string[] = [];

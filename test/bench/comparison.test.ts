@@ -21,7 +21,7 @@ function windowOf(operations: number, latencyMs = 1): Window {
   };
 }
 
-test("ratios are taken within each round, and one outlier does not move them", () => {
+test("comparing two benchmarked systems takes their ratio in each round, so one outlier round does not skew the result", () => {
   const { ratios } = compareWindows(
     [100, 20, 150, 40, 900].map((count) => windowOf(count)),
     [100, 10, 50, 10, 10].map((count) => windowOf(count)),
@@ -34,7 +34,7 @@ test("ratios are taken within each round, and one outlier does not move them", (
   expect(ratios.cpu.median).toBeCloseTo(1 / 3);
 });
 
-test("percentiles and costs cover all operations, including those of a slow window", () => {
+test("benchmark latency percentiles and CPU cost cover all operations, including those of a slow measurement period", () => {
   const windows = [windowOf(145, 2), windowOf(10, 100), windowOf(145, 2)];
   expect(compareWindows(windows, windows).own).toMatchObject({
     operationsPerSecond: 100,
@@ -44,7 +44,7 @@ test("percentiles and costs cover all operations, including those of a slow wind
   });
 });
 
-test("the CPU time that a server uses after its last response is counted, until it is idle", async () => {
+test("the benchmark keeps counting a server's CPU time after its last response, until the server is idle", async () => {
   const readings = [0, 100_000, 150_000, 200_000, 250_000, 250_100, 999_999];
   const cluster = { cpuMicroseconds: () => Promise.resolve(readings.shift()!) };
   const window = await runWindow({ cluster, load: { run: () => Promise.resolve(windowOf(1)) } }, 1_000);
@@ -52,7 +52,7 @@ test("the CPU time that a server uses after its last response is counted, until 
   expect(window.chargedMs).toBeGreaterThan(window.elapsedMs);
 });
 
-test("new results replace the old ones in docs/performance.md", () => {
+test("writing benchmark results into docs/performance.md replaces the previous results and keeps the text around them", () => {
   const page = readFileSync(new URL("../../docs/performance.md", import.meta.url), "utf8");
   const updated = withResults(withResults(page, "OLD"), "NEW");
   expect(updated).toMatch(/^# Performance.*NEW.*## Method/s);

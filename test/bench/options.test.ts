@@ -17,7 +17,7 @@ describe("the options of the benchmark", () => {
     });
   });
 
-  test("flags choose what is measured, and where results go", () => {
+  test("choose what is measured, and where the results are written", () => {
     const args =
       "--quick --nodes 5 --protocols grpc --operations Query,PutItem --connections 8 --durability os";
     const options = parseOptions([...args.split(" "), "--json", "out.json", "--profile", "profiles"]);
@@ -45,7 +45,7 @@ describe("the options of the benchmark", () => {
     ["--rates", "0"],
     ["--with", "dist"],
     ["--durability", "maybe"],
-  ])("%s %s is refused with an error that names the flag", (flag, value) => {
+  ])("are refused with an error that names the flag if a value is invalid: %s %s", (flag, value) => {
     expect(() => parseOptions([flag, value])).toThrow(UsageError);
     expect(() => parseOptions([flag, value])).toThrow(flag);
   });
@@ -57,11 +57,11 @@ describe("the options of the benchmark", () => {
       "--rates 500 --operations Query --connections 1,3",
       ["Query, 1 connection", "Query, 3 connections", "Mixed, 500/s"],
     ],
-  ])("the flags %s select the expected workloads", (args, names) => {
+  ])("yield one workload per listed request rate or connection count: %s", (args, names) => {
     expect(loadsOf(parseOptions(["--protocols", "http", ...args.split(" ")])).map(loadName)).toEqual(names);
   });
 
-  test("an unknown flag is refused", () => {
+  test("are refused if they include an unknown flag", () => {
     expect(() => parseOptions(["--fast"])).toThrow(UsageError);
   });
 });

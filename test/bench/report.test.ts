@@ -19,7 +19,7 @@ const measurement: Measurement = {
   verifiedItems: 0,
 };
 
-test("text is left-aligned in its column and numbers are right-aligned", () => {
+test("the benchmark report's tables align text to the left and numbers to the right", () => {
   const header = ["n", "protocol", "operation", "ops/s"];
   expect(tableLines([header, ["1", "http", "Query", "7"]])).toEqual([
     "n  protocol  operation  ops/s",
@@ -27,7 +27,7 @@ test("text is left-aligned in its column and numbers are right-aligned", () => {
   ]);
 });
 
-test("the report shows a measurement beside its budget, with their ratio", () => {
+test("the benchmark report shows the measured CPU time per operation next to the budgeted time, with their ratio", () => {
   const [headings, row] = measurementLines([measurement]).map((line) => line.split(/ {2,}/));
   expect(headings).toContain("prototype µs/op");
   expect(row).toEqual(
@@ -37,7 +37,7 @@ test("the report shows a measurement beside its budget, with their ratio", () =>
   );
 });
 
-test("without a budget there is no ratio", () => {
+test("the benchmark report shows no measured-to-budget ratio for a workload without a CPU budget", () => {
   const [, row] = measurementLines([{ ...measurement, budget: null }]);
   expect(row!.split(/ {2,}/).slice(9, 11)).toEqual(["-", "-"]);
 });

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { DataSet } from "../../bench/soak/data-set.js";
 import { failuresOf, worstOf } from "../../bench/soak/samples.js";
 
-test("a strong read may miss a write only if it began before the acknowledgement", () => {
+test("the soak test lets a strongly consistent read miss a write only if the read began before the write was acknowledged", () => {
   const data = new DataSet(1_000, [100]);
   const old = data.itemOf(0);
   expect(data.beginWrite(0)).toBe("update");
@@ -15,7 +15,7 @@ test("a strong read may miss a write only if it began before the acknowledgement
   expect(() => data.beginRead(0, true)(old)).toThrow("at revision 0");
 });
 
-test("lost, damaged, unwritten and deleted items are noticed", () => {
+test("the soak test detects a read that misses an item, or returns a corrupt, never written or deleted one", () => {
   const data = new DataSet(1_000, [100]);
   const item = data.itemOf(6);
   const check = data.beginRead(6, false);
@@ -31,7 +31,7 @@ test("lost, damaged, unwritten and deleted items are noticed", () => {
   expect(() => data.beginRead(6, true)(undefined)).toThrow("missing");
 });
 
-test("one bad sample or one error fails the soak", () => {
+test("the soak test fails on a single reading over the memory limit, a single long pause or a single wrong response", () => {
   const good = { ...worstOf([]), peakBytes: 100 };
   const failures = (change: object, errors = 0) =>
     failuresOf(worstOf([good, { ...good, ...change }, good]), 100, errors).join();

@@ -69,7 +69,7 @@ async function run(operation: YcsbName, store: RecordStore): Promise<void> {
   await session.verify();
 }
 
-describe("YCSB's workloads", () => {
+describe("the YCSB benchmark workloads", () => {
   test.each([
     ["A", "update", 0.5],
     ["B", "update", 0.05],
@@ -78,10 +78,13 @@ describe("YCSB's workloads", () => {
     ["E", "scan", 0.95],
     ["F", "readModifyWrite", 0.5],
     ["Load", "insert", 1],
-  ] as const)("%s has %s at a share of %d", (name, operation, share) => {
-    const count = stepsOf(name).filter((step) => step.operation === operation).length;
-    expect(Math.abs(count / STEPS - share)).toBeLessThan(0.015);
-  });
+  ] as const)(
+    "workload %s generates %s operations in the specified proportion (%d)",
+    (name, operation, share) => {
+      const count = stepsOf(name).filter((step) => step.operation === operation).length;
+      expect(Math.abs(count / STEPS - share)).toBeLessThan(0.015);
+    },
+  );
 
   test("scans read 1 to 100 records, and about 50 on average", () => {
     const lengths = stepsOf("E").flatMap(({ operation, length }) => (operation === "scan" ? [length] : []));
@@ -95,7 +98,7 @@ describe("YCSB's workloads", () => {
     expect(reads.filter((record) => record === RECORDS - 1).length).toBeGreaterThan(reads.length / 10);
   });
 
-  test("no insert overwrites a record, even one from a load with another seed", () => {
+  test("inserts never reuse a record's key, even across benchmark runs with different random seeds", () => {
     const keys = [
       ...Array.from({ length: 3 * RECORDS }, (_, record) => recordKeyOf(record, RECORDS, 7)),
       ...Array.from({ length: RECORDS }, (_, i) => recordKeyOf(RECORDS + i, RECORDS, 5_000)),
@@ -103,15 +106,21 @@ describe("YCSB's workloads", () => {
     expect(new Set(keys.map(({ pk, sk }) => `${pk}/${sk}`)).size).toBe(keys.length);
   });
 
-  test.each(YCSB_NAMES)("%s passes its checks on a correct store", async (name) => {
-    await expect(run(name, new MemoryStore())).resolves.toBeUndefined();
-  });
+  test.each(YCSB_NAMES)(
+    "workload %s reports no error against a database that behaves correctly",
+    async (name) => {
+      await expect(run(name, new MemoryStore())).resolves.toBeUndefined();
+    },
+  );
 
   test.each([
     ["A", { update: () => Promise.resolve() }, "lacks its last update"],
     ["Load", { insert: () => Promise.resolve() }, "read 0 records"],
     ["E", { scan: () => found([]) }, "read 0 records"],
-  ] as const)("%s fails its checks on a faulty store", async (name, cheat, message) => {
-    await expect(run(name, Object.assign(new MemoryStore(), cheat))).rejects.toThrow(message);
-  });
+  ] as const)(
+    "workload %s reports an error against a database that drops writes or returns empty scans",
+    async (name, cheat, message) => {
+      await expect(run(name, Object.assign(new MemoryStore(), cheat))).rejects.toThrow(message);
+    },
+  );
 });

@@ -9,12 +9,12 @@ function firstFaults(seed: number, count: number): PlannedFault[] {
   return Array.from({ length: count }, () => faults.next().value);
 }
 
-test("the same seed gives the same faults, and another seed gives different ones", () => {
+test("the chaos test schedules the same faults for the same random seed, and different ones for another seed", () => {
   expect(firstFaults(7, 40)).toEqual(firstFaults(7, 40));
   expect(firstFaults(7, 40)).not.toEqual(firstFaults(8, 40));
 });
 
-test("every kind of fault is injected once before any is repeated", () => {
+test("the chaos test injects every kind of fault once before it repeats any", () => {
   const order = firstFaults(7, names.length).map(({ nemesis }) => nemesis);
   expect(order.toSorted()).toEqual(names.toSorted());
 });

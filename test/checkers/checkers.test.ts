@@ -27,7 +27,7 @@ const logged = (
   index,
 });
 
-describe("log agreement (I12)", () => {
+describe("the checker that all replicas apply the same log (I12)", () => {
   const a = { nodeId: "n1", life: 1 };
   const b = { nodeId: "n2", life: 1 };
 
@@ -55,8 +55,8 @@ describe("log agreement (I12)", () => {
   });
 });
 
-describe("acknowledged writes (I3)", () => {
-  test("must be logged, and applied everywhere", () => {
+describe("the checker of acknowledged writes (I3)", () => {
+  test("requires each one to be in the log and applied on every replica", () => {
     const everywhere = new Map([[0, 7]]);
     checkAcknowledgedWrites([write("a", "ok"), write("b", "unknown")], [logged("a", 7)], everywhere);
     expect(() => checkAcknowledgedWrites([write("a", "ok")], [], everywhere)).toThrow(
@@ -66,28 +66,28 @@ describe("acknowledged writes (I3)", () => {
   });
 });
 
-describe("failed writes (I4)", () => {
-  test("must never appear in the log", () => {
+describe("the checker of writes that were reported as failed (I4)", () => {
+  test("reports a violation if one appears in the log", () => {
     checkFailedWrites([write("a", "failed"), write("b", "unknown")], [logged("b", 1)]);
     expect(() => checkFailedWrites([write("a", "failed")], [logged("a", 1)])).toThrow(/^I4: a /);
   });
 });
 
-describe("operations (I5)", () => {
-  test("are logged once", () => {
+describe("the checker of exactly-once execution (I5)", () => {
+  test("detects a write that is in the log twice", () => {
     checkLoggedOnce([logged("a", 1), logged("b", 2)]);
     expect(() => checkLoggedOnce([logged("a", 1), logged("a", 2)])).toThrow(
       /^I5: a is applied at 1 and again at 2/,
     );
   });
 
-  test("must leave a counter between the acknowledged and the possible number of increments", () => {
+  test("requires a counter to lie between the number of acknowledged increments and of possibly applied ones", () => {
     const counter = { key: "c", acknowledged: 3, possible: 5 };
     for (const value of [3, 4, 5]) checkCounters([{ ...counter, value }]);
     for (const value of [2, 6]) expect(() => checkCounters([{ ...counter, value }])).toThrow(/^I5: c is /);
   });
 
-  test("return the original result when repeated, and reject a different payload", () => {
+  test("requires a retry to return the original result, or to be rejected if its payload differs", () => {
     const repeated = { operationId: "a", first: "1" };
     checkRepetition({ ...repeated, samePayload: true, second: "1" });
     checkRepetition({ ...repeated, samePayload: false, second: undefined });
@@ -96,38 +96,38 @@ describe("operations (I5)", () => {
   });
 });
 
-describe("the states of replicas (I6, I8)", () => {
+describe("the checker of each replica's data (I6, I8)", () => {
   const replayed = { state: new Map([["x", "1"]]), deleted: new Set(["gone"]) };
   const check = (...rows: [string, string][]): void =>
     checkReplicaStates(0, replayed, [{ nodeId: "n1", state: new Map(rows) }]);
 
-  test("must match the result of replaying the log", () => {
+  test("requires it to match the result of replaying the log", () => {
     check(["x", "1"]);
     expect(() => check(["x", "2"])).toThrow(/^I6: n1 holds x = 2/);
     expect(() => check()).toThrow(/^I6: n1 lacks x/);
     expect(() => check(["x", "1"], ["stray", "1"])).toThrow(/^I6/);
   });
 
-  test("never bring back what was deleted", () => {
+  test("detects a deleted row that has reappeared", () => {
     expect(() => check(["x", "1"], ["gone", "1"])).toThrow(/^I8: .* was deleted/);
   });
 });
 
-test("hints must drain (I7)", () => {
+test("the hinted handoff checker detects log entries that are still kept for another replica (I7)", () => {
   checkHintsDrained([{ holder: "n1", target: "n2", entries: 0 }]);
   expect(() => checkHintsDrained([{ holder: "n1", target: "n2", entries: 3 }])).toThrow(
     /^I7: n1 still keeps 3/,
   );
 });
 
-test("requests must be served within the deadline after healing (I14)", () => {
+test("the liveness checker detects a request that is not served in time after all faults have ended (I14)", () => {
   const probe = { what: "a write", sentMs: 100 };
   checkProgress([{ ...probe, repliedMs: 200 }], 100);
   expect(() => checkProgress([{ ...probe, repliedMs: 201 }], 100)).toThrow(/^I14: .* took 101 ms/);
   expect(() => checkProgress([{ ...probe, repliedMs: undefined }], 100)).toThrow(/did not succeed/);
 });
 
-test("eventual reads must not go backward on one replica, but may on another or after a restart", () => {
+test("the monotonic reads checker rejects reads that go back in time on one replica, but not across replicas or restarts", () => {
   const reads = new MonotonicReads();
   const read = (reader: string, value: number | null): void =>
     reads.shown(reader, "c", value, reads.floor(reader, "c"));
@@ -138,7 +138,7 @@ test("eventual reads must not go backward on one replica, but may on another or 
   expect(() => read("n2, life 1", null)).toThrow(/^eventual reads: /);
 });
 
-test("an eventual read may return older data than a read that overlaps it", () => {
+test("the monotonic reads checker lets a read return older data than a concurrent read", () => {
   const reads = new MonotonicReads();
   const floor = reads.floor("n1, life 1", "c");
   reads.shown("n1, life 1", "c", 5, floor);
@@ -146,7 +146,7 @@ test("an eventual read may return older data than a read that overlaps it", () =
   expect(reads.floor("n1, life 1", "c")).toBe(5);
 });
 
-test("a strong read must not see half of a batch", () => {
+test("the atomicity checker detects a read that sees only half of a multi-key write", () => {
   checkAtomicRead(["a", "b"], [null, null]);
   checkAtomicRead(["a", "b"], [7, 7]);
   expect(() => checkAtomicRead(["a", "b"], [7, null])).toThrow(/^atomicity: .* a = 7, b = null/);

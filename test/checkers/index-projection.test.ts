@@ -19,7 +19,7 @@ const items: readonly Item[] = [
 ];
 
 describe("the checker that compares a global index with its table (I9)", () => {
-  test("has a row for each item that has the index's keys, with the attributes that it projects", () => {
+  test("accepts an index with one row, holding the projected attributes, for each item that has the index's keys", () => {
     const stats = { count: 1, bytes: itemSize(rowOfRed) };
     checkIndexProjection(byColor, items, { rows: [rowOfRed], stats });
     checkIndexProjection({ ...byColor, projects: "ALL" }, items, { rows: [red] });
@@ -35,7 +35,7 @@ describe("the checker that compares a global index with its table (I9)", () => {
     expect(() => checkIndexProjection(byColor, of, { rows })).toThrow(new RegExp(`^I9: byColor .*${what}`));
   });
 
-  test("counts its rows and their bytes", () => {
+  test("detects a wrong row count or byte size in the index's statistics", () => {
     const bytes = itemSize(rowOfRed);
     for (const stats of [
       { count: 2, bytes },

@@ -35,7 +35,7 @@ describe("the linearizability checker", () => {
     expect(outcomeOf(put(0, 1, 1), put(2, 9, 2), read(3, 4, 2), read(5, 6, 1))).toBe("violated");
   });
 
-  test("rejects a read that misses an earlier acknowledged write, even several windows later", () => {
+  test("rejects a read that misses an earlier acknowledged write, even several operations later", () => {
     expect(outcomeOf(put(0, 1, 1), read(2, 3, null))).toBe("violated");
     expect(outcomeOf(put(0, 1, 1), put(2, 3, 2), read(4, 5, 2), read(6, 7, 1))).toBe("violated");
   });
@@ -51,7 +51,7 @@ describe("the linearizability checker", () => {
     expect(outcomeOf(add(0, 5, 0), add(1, 6, 0))).toBe("violated");
   });
 
-  test("carries every possible final state of one window into the next", () => {
+  test("lets a read after two concurrent writes return either value, but no other", () => {
     expect(outcomeOf(put(0, 5, 1), put(0, 5, 2), read(7, 8, 1))).toBe("linearizable");
     expect(outcomeOf(put(0, 5, 1), put(0, 5, 2), read(7, 8, 3))).toBe("violated");
   });
@@ -61,7 +61,7 @@ describe("the linearizability checker", () => {
     expect(checkLinearizable([...hard, read(2, 3, -1)], 50).outcome).toBe("undecided");
   });
 
-  test("uses positions only as search hints, so wrong ones do not change the verdict", () => {
+  test("uses the operations' log positions only as search hints, so wrong ones do not change the verdict", () => {
     const history = [put(0, 9, 1), put(0, 9, 2), read(10, 11, 1)];
     const misled = history.map((entry, i) => ({ ...entry, position: i }));
     expect(checkLinearizable(misled).outcome).toBe("linearizable");

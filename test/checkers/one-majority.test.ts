@@ -37,7 +37,7 @@ it("the split-brain checker ignores a node whose configuration changed between t
   expect(() => checkOneMajority(before, after)).not.toThrow();
 });
 
-it("the split-brain checker ignores a node that answered only one of two polls", () => {
+it("the split-brain checker ignores a node that replied to only one of two polls", () => {
   const after = sweep({ a: OLD, b: OLD, c: NEW, d: NEW });
   expect(() => checkOneMajority(sweep({ a: OLD, c: NEW, d: NEW }), after)).not.toThrow();
 });

@@ -13,7 +13,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(path, { recursive: true, force: true }));
 
-it("covey accept-loss lets a node that has lost synced writes vote again with the data that it has left", async () => {
+it("covey accept-loss lets a node that has lost synced writes count toward quorums again with the data that it has left", async () => {
   const before = await open();
   await before.distrust("the store lacks writes that were synced");
   await mkdir(before.storePath);
@@ -28,7 +28,7 @@ it("covey accept-loss lets a node that has lost synced writes vote again with th
   expect(await acceptLoss(path)).toMatch(/: no data loss is known yet/);
 });
 
-it("covey accept-loss stays in effect for the node's next run, but not for later runs", async () => {
+it("an operator's consent to data loss (covey accept-loss) applies only to the node's next start, not to later ones", async () => {
   await (await open()).close();
   await acceptLoss(path);
   const next = await open();

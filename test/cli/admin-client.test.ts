@@ -31,7 +31,7 @@ it.each([
   [200, "<html>", /unexpected response/],
   [502, "<html>", /replied 502/],
 ])(
-  "treats HTTP %d with the unexpected body %s as an error that allows trying another node",
+  "the admin client treats a malformed response as an error that allows trying another node (HTTP %d, body %s)",
   async (status, body, message) => {
     const server = createServer((_, response) => response.writeHead(status).end(body));
     await once(server.listen(0, "127.0.0.1"), "listening");

@@ -42,7 +42,7 @@ it.each<[Partial<BackupStatus>, RegExp]>([
   ],
   [{ failures: [{ ...FAILURE, kind: "import" }] }, /^$/],
 ])(
-  "the health check of backups reports only the expected problem, if any, for sample status %#",
+  "the backup health check reports problems such as an unusable object store or a table with no backup, and nothing else (case %#)",
   (changes, expected) => {
     const status = backupStatus(changes);
     const found = [...backupTroubles(status), ...unprotectedTables(status)];
@@ -53,7 +53,7 @@ it.each<[Partial<BackupStatus>, RegExp]>([
   },
 );
 
-it("covey status sums up backups in one line, and warns of the newest gaps in point-in-time recovery", () => {
+it("covey status prints a one-line backup summary, and warns of time ranges that cannot be restored, listing only the latest three", () => {
   expect(describeBackups(backupStatus({ store: undefined }))).toBe("");
   const tables = [{ ...TABLE, gaps: [gap(1, 2), gap(3, 4), gap(5, 6), gap(7, 8), gap(9)] }];
   expect(describeBackups(backupStatus({ tables })).split("\n")).toEqual([

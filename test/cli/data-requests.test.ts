@@ -110,11 +110,14 @@ it.each([
     [THROTTLED, UNKNOWN],
     "InternalServerError: no; a write may or may not have been applied",
   ],
-] as const)("%s reports an uncertain write only if there is one: %j", async (line, responses, message) => {
-  const { error, requests } = await covey(line, inTurn(...responses));
-  expect(error).toMatchObject({ message, exitCode: 1 });
-  expect(requests).toHaveLength(responses.length);
-});
+] as const)(
+  "covey %s warns that a write may have been applied only if a write's outcome is unknown, given the responses %j",
+  async (line, responses, message) => {
+    const { error, requests } = await covey(line, inTurn(...responses));
+    expect(error).toMatchObject({ message, exitCode: 1 });
+    expect(requests).toHaveLength(responses.length);
+  },
+);
 
 it("covey table empty resends the deletes that come back unprocessed", async () => {
   const keys = ["1", "2", "3"].map((N) => ({ id: { N } }));

@@ -9,15 +9,20 @@ it.each([
   ["60s", 60_000],
   ["1.5m", 90_000],
   ["2h", 7_200_000],
-])("parses the duration %s", (text, ms) => expect(parseDuration(text)).toBe(ms));
+])("the CLI parses the duration %s", (text, ms) => expect(parseDuration(text)).toBe(ms));
 
-it.each(["", "60", "s", "-5s", "5 s", "25d", "1e3s"])("refuses %j as a duration", (text) => {
-  expect(() => parseDuration(text)).toThrow("It must be a duration");
-});
+it.each(["", "60", "s", "-5s", "5 s", "25d", "1e3s"])(
+  "the CLI refuses a duration that is malformed or out of range: %j",
+  (text) => {
+    expect(() => parseDuration(text)).toThrow("It must be a duration");
+  },
+);
 
 it.each([
   [0, "0 ms"],
   [90_000, "90 s"],
   [600_000, "10 min"],
   [36_000_000, "10 h"],
-])("formats %i ms as %s", (ms, text) => expect(formatDuration(ms)).toBe(text));
+])("the CLI prints milliseconds as a readable duration (%i ms as %s)", (ms, text) =>
+  expect(formatDuration(ms)).toBe(text),
+);

@@ -123,7 +123,7 @@ test("covey user list reads all pages", async () => {
   expect((await covey("user list")).match(/user\/a&b\//g)).toHaveLength(101);
 });
 
-test("covey role revokes older sessions, and they gain nothing while the role is deleted (U4)", async () => {
+test("covey role revoke-sessions denies existing sessions all access, and they regain none during the role's deletion (U4)", async () => {
   await covey("user create alice");
   await covey("role create job --trust alice --max-duration 2h");
   await covey("role put-policy job all all.json");

@@ -97,15 +97,18 @@ describe("covey doctor", () => {
     [cluster(security({ usesTls: false })), /^problem security .*--tls/],
     [cluster(security({ encryptsAtRest: false })), /^warning security/],
     [cluster(security({ usesTls: false, isExposed: false })), /^$/],
-  ])("reports only the expected problem, if any, for sample cluster state %#", (nodes, expected) => {
-    const found = findingsOf(nodes, TOPOLOGY, backupStatus()).filter(({ level }) => level !== "ok");
-    const text = found
-      .map(({ level, check, message, advice }) => `${level} ${check} ${message} ${advice}`)
-      .join();
-    expect(found.length).toBeLessThan(2);
-    expect(text).toMatch(expected);
-    for (const [path] of text.matchAll(/docs\S+md/g)) expect(existsSync(path), path).toBe(true);
-  });
+  ])(
+    "reports problems such as an unreachable node, clock skew or a full disk, and nothing on a healthy cluster (case %#)",
+    (nodes, expected) => {
+      const found = findingsOf(nodes, TOPOLOGY, backupStatus()).filter(({ level }) => level !== "ok");
+      const text = found
+        .map(({ level, check, message, advice }) => `${level} ${check} ${message} ${advice}`)
+        .join();
+      expect(found.length).toBeLessThan(2);
+      expect(text).toMatch(expected);
+      for (const [path] of text.matchAll(/docs\S+md/g)) expect(existsSync(path), path).toBe(true);
+    },
+  );
 });
 
 it.each([
@@ -123,7 +126,7 @@ it.each([
     "Writes and strong reads fail in 2 of 8 partitions: b, c are unreachable.",
   ],
 ])(
-  "the health summary gives the expected level and sentence for sample cluster state %#",
+  "the health summary rates a cluster healthy, degraded or unavailable, and says why in one sentence (case %#)",
   (nodes, partitions, level, sentence) => {
     expect(healthOf(nodes, { ...TOPOLOGY, lostMajority: { systemGroup: false, partitions } })).toEqual({
       level,
@@ -147,7 +150,7 @@ it("covey top fits the screen, lists unhealthy nodes first and prints no control
   expect(lines[13]).toContain("hidden: needs dynamodb:Scan");
 });
 
-it("covey doctor suggests a split if there are too few partitions, and the health summary mentions one that runs", () => {
+it("covey doctor suggests splitting partitions if there are too few, and the health summary mentions a split in progress", () => {
   const findings = findingsOf(cluster(), { ...TOPOLOGY, needsSplit: true }, backupStatus());
   expect(findings.find(({ message }) => message.includes('"covey split"'))?.level).toBe("warning");
   const split = { count: 16, isCanceled: false, waitingFor: "" };

@@ -41,7 +41,7 @@ it("a decommission command returns when somebody cancels the decommission", asyn
   await expect(ended).rejects.toThrow("the decommission of node-4 was canceled");
 });
 
-it("the plan of a rebalance suggests a split if there are too few partitions", async () => {
+it("covey rebalance suggests running covey split if the cluster has too few partitions", async () => {
   await node.set("node-1", { ...topology(7, "active"), view: { needsSplit: true } });
   const plan = {
     planId: "p",

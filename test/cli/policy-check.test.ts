@@ -49,8 +49,11 @@ describe("covey policy check", () => {
     ["dynamodb:leadingkey never", policy(allow("*", "T", { StringLike: { "dynamodb:LeadingKey": "a" } }))],
     ["variable aws:name never", policy(allow("*", "${aws:name}"))],
     ["plain text", JSON.stringify({ Statement: allow("Query", "T", keys) })],
-  ])("warns about a likely mistake, and fails with --strict, with the message: %s", async (warning, json) => {
-    expect(await check(json)).toContain(warning);
-    await expect(check(json, "--strict")).rejects.toThrow("has warnings");
-  });
+  ])(
+    "warns about a valid IAM policy that is probably a mistake, and fails on it with --strict (%s)",
+    async (warning, json) => {
+      expect(await check(json)).toContain(warning);
+      await expect(check(json, "--strict")).rejects.toThrow("has warnings");
+    },
+  );
 });

@@ -60,14 +60,14 @@ describe("covey start", () => {
       ["query", "chat"],
       "covey: missing required argument 'key'; usage: covey query [options] <table> <key>\n",
     ],
-  ])("refuses the arguments %j with a one-line error", async (flags, line) => {
+  ])("refuses unknown, missing or extra arguments with a one-line error: %j", async (flags, line) => {
     const { printed, exitCode } = await output(...flags);
     expect(exitCode).not.toBe(0);
     expect(printed).toEqual(typeof line === "string" ? line : expect.stringMatching(line));
   });
 });
 
-it("groups the commands in the help, with covey dev first", async () => {
+it("covey --help lists the commands in groups, with covey dev first", async () => {
   const { printed } = await output("--help");
   expect(printed).toMatch(/^Run a node:\n {2}dev /m);
   expect(printed).toMatch(/^Operate a cluster:\n {2}status /m);
@@ -93,7 +93,7 @@ it("every command with examples in its help has a test that runs them", async ()
   expect([...withExamples].sort()).toEqual(tested.sort());
 });
 
-it("marks required options in the help", () => {
+it("every command's help marks its mandatory options as required", () => {
   const program = createProgram(() => Promise.reject(new Error("no node is started here")));
   const commands = program.commands.flatMap((command) => [command, ...command.commands]);
   const required = commands.flatMap(({ options }) => options).filter(({ mandatory }) => mandatory);
@@ -106,11 +106,14 @@ it.each([
   [{ COVEY_HOST: "10.0.0.1", COVEY_ADMIN_HOST: "" }, "10.0.0.1:8080"],
   [{ COVEY_HOST: "10.0.0.1", COVEY_ADMIN_HOST: "::1", COVEY_ADMIN_PORT: "9" }, "[::1]:9"],
   [{ COVEY_HOST: "0.0.0.0" }, "127.0.0.1:8080"],
-])("with the environment %j, commands default to the admin address %s", async (environment, address) => {
-  onTestFinished(() => void vi.unstubAllEnvs());
-  for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
-  expect((await output("status", "--help")).printed).toContain(`"${address}"`);
-});
+])(
+  "CLI commands derive their default admin API address from environment variables (%j gives %s)",
+  async (environment, address) => {
+    onTestFinished(() => void vi.unstubAllEnvs());
+    for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
+    expect((await output("status", "--help")).printed).toContain(`"${address}"`);
+  },
+);
 
 describe("covey sink", () => {
   it.each([
@@ -127,7 +130,7 @@ describe("covey sink", () => {
       ["sink", "search", "http://a.example", "--table", "t"],
       "covey: required option '--index <name>' not specified\n",
     ],
-  ])("refuses the arguments %j with a one-line error", async (flags, line) => {
+  ])("refuses a missing option or an invalid duration with a one-line error: %j", async (flags, line) => {
     const { printed, exitCode } = await output(...flags);
     expect(exitCode).not.toBe(0);
     expect(printed).toEqual(typeof line === "string" ? line : expect.stringMatching(line));

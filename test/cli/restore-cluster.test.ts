@@ -87,7 +87,7 @@ describe("covey restore", () => {
     expect(fresh.access.find(key)).toBeDefined();
   });
 
-  it("restores more tables than can run at once, and resumes an interrupted run at the same point in time", async () => {
+  it("restores all tables even if they exceed the limit on concurrent restores, and resumes an interrupted run with the same restore time", async () => {
     const { old, lose } = twoClusters();
     const names = Array.from({ length: 11 }, (_, i) => `table-${i}`);
     for (const name of names) await old.create(name);
@@ -147,7 +147,7 @@ describe("covey restore", () => {
     expect(await fresh.ids("damaged")).toEqual(["first"]);
   });
 
-  it("asks which cluster to restore if the object store holds several, and names a missing cluster secret", async () => {
+  it("asks which cluster to restore if the object store holds several, and says which cluster secret it needs if it cannot read them", async () => {
     const { old, lose, objects } = twoClusters();
     await old.create("orders");
     const fresh = await lose();
@@ -344,7 +344,7 @@ it("a restore time must have a time zone or be relative, such as 10m ago", () =>
 
 describe("the backup catalog, which lists a cluster's tables,", () => {
   it.each([1, 2])(
-    "can be restored even if it is too large for one object, at cluster version %d",
+    "can be restored even if it exceeds the size limit of one stored object (cluster format version %d)",
     async (clusterVersion) => {
       const { old, lose } = twoClusters({ clusterVersion });
       await old.create("orders");
@@ -366,7 +366,7 @@ describe("the backup catalog, which lists a cluster's tables,", () => {
     },
   );
 
-  it("is stored as a single object at cluster version 1, as release 0.1.0 expects", async () => {
+  it("is not split into several objects while the cluster must stay compatible with release 0.1.0 (cluster version 1)", async () => {
     const { old, lose, stored } = twoClusters({ clusterVersion: 1 });
     await old.create("orders");
     expect([...stored.keys()].filter((name) => name.includes("catalog-parts"))).toEqual([]);

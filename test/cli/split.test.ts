@@ -40,14 +40,14 @@ function run(options: Partial<SplitOptions> = {}): Promise<void> {
   return split({ admin: nodes.address("a"), timeout: 60_000, ...options }, hurriedContext(print, false));
 }
 
-it("shows the plan, and starts nothing unless that is confirmed", async () => {
+it("covey split shows its plan for doubling the partition count, and starts nothing without confirmation", async () => {
   await expect(run()).rejects.toThrow("not started");
   expect(output).toMatch(
     /^4 -> 8 partitions.*\n.*about 104 s.*\n.*3\.0 GB to copy.* 2\.0 GB free\nWARNING: Mind\.\n$/,
   );
 });
 
-it("says why a split cannot begin", async () => {
+it("covey split says why partitions cannot be split, such as an unreachable node or a cluster that needs an upgrade", async () => {
   nodes.routes.set("/topology/split/plan", () => ({
     error: { code: "wrongState", message: "b is unreachable" },
   }));
@@ -56,7 +56,7 @@ it("says why a split cannot begin", async () => {
   await expect(run({ yes: true })).rejects.toThrow("upgrade the cluster first");
 });
 
-it("does not take a topology from before the start for the end of the split", async () => {
+it("covey split keeps waiting if a node still reports the topology from before the partition split began", async () => {
   nodes.routes.set("/topology/split/start", () => ({ epoch: 8 }));
   const ended = run({ yes: true });
   await expect.poll(() => output).toContain("no partition has to move");
@@ -65,7 +65,7 @@ it("does not take a topology from before the start for the end of the split", as
   expect(output).toMatch(/the cluster has 8 partitions\ndone\n$/);
 });
 
-it("waits for the rebalance after the split", async () => {
+it("covey split keeps waiting while data is rebalanced after the partitions have split", async () => {
   nodes.routes.set("/topology/split/start", () => {
     void nodes.set("a", { ...topology(20, 8), isMoving: true });
     return { epoch: 8 };
@@ -73,7 +73,7 @@ it("waits for the rebalance after the split", async () => {
   await expect(run({ yes: true, timeout: 50 })).rejects.toMatchObject({ exitCode: EXIT_TIMEOUT });
 });
 
-it("follows a split that is under way, and asks the node on duty what it waits for", async () => {
+it("covey split shows the progress of a partition split already under way, and what the coordinating node is waiting for", async () => {
   await nodes.set("a", topology(9, 5, { split: RUNNING, onDuty: "b" }));
   await nodes.set("b", topology(9, 5, { split: { ...RUNNING, waitingFor: "a to copy partition 1" } }));
   const ended = run();
@@ -84,7 +84,7 @@ it("follows a split that is under way, and asks the node on duty what it waits f
   await ended;
 });
 
-it("fails if the split is canceled meanwhile", async () => {
+it("covey split fails if the partition split is canceled while the command waits for it", async () => {
   await nodes.set("a", topology(9, 5, { split: RUNNING }));
   const ended = run();
   await expect.poll(() => output).toContain("under way");
@@ -92,7 +92,7 @@ it("fails if the split is canceled meanwhile", async () => {
   await expect(ended).rejects.toThrow("the split was canceled at 6 of 8 partitions");
 });
 
-it("--cancel returns when the split has ended, or at once if there is none", async () => {
+it("covey split --cancel returns once partitions have stopped splitting, or at once if none are", async () => {
   nodes.routes.set("/topology/split/cancel", () => ({ epoch: 7 }));
   await run({ cancel: true });
   expect(output).toBe("no split is under way\n");
@@ -104,7 +104,7 @@ it("--cancel returns when the split has ended, or at once if there is none", asy
   expect(output).toMatch(/the cluster has 6 partitions\n$/);
 });
 
-it("covey ring lists the partitions in token order in the middle of a split", async () => {
+it("covey ring lists the partitions in token order while only some of them have been split", async () => {
   await nodes.set("a", topology(9, 5, { split: RUNNING }));
   nodes.routes.set("/cluster/partitions", () => ({ partitions: Array(4).fill({ hints: [] }) }));
   await ring(

@@ -48,7 +48,7 @@ it("covey status shows the actual number of replicas, not only the desired one",
   );
 });
 
-it("covey status shows how far a split is, and what it waits for", () => {
+it("covey status shows the progress of a partition split, and what it is waiting for", () => {
   const split = { count: 256, isCanceled: false, waitingFor: "b to reply" };
   expect(linesOf({ split })).toContain("splitting: 128 of 256 partitions, waiting for b to reply");
 });

@@ -126,7 +126,7 @@ describe("CoveyClient", () => {
     expect(executions("GetItem").map((e) => e.length)).toEqual([2, 2, 2]);
   });
 
-  it("reads its own write to a partition that has just split off (L18)", async () => {
+  it("reads its own write even if a split has just moved the key to a new partition (L18)", async () => {
     const client = connect();
     const parent = partitionOf("x");
     const token = tokenOf(encodeKeyValue("S", "x"));
@@ -203,7 +203,7 @@ describe("CoveyClient", () => {
     expect(inputs).toEqual(expect.arrayContaining([request, { ...request, NextToken: "more" }]));
   });
 
-  it("passes DynamoDB JSON through unchanged with raw", async () => {
+  it("sends and returns DynamoDB JSON without conversion when called through raw()", async () => {
     const client = connect();
     respondToAll(({ input }) => ({ Attributes: input["Item"] }));
     const item = { chat_id: { S: "x" }, message_id: { N: "1.50" } };
@@ -271,7 +271,7 @@ describe("CoveyClient", () => {
     expect(retries).toEqual([false, false, true, true]);
   });
 
-  it("reports a throttled write as not applied, but as unknown if the caller chose its idempotency id (R11)", async () => {
+  it("reports a throttled write as not applied, or as possibly applied if the caller supplied an idempotency id it may have used before (R11)", async () => {
     const client = connect({ requestsInFlightMax: 0 });
     const refusal = (options?: object) =>
       client.putItem(chat("x"), options).catch((thrown: unknown) => thrown);

@@ -40,7 +40,7 @@ describe("marshalled JavaScript values", () => {
     );
   });
 
-  it("keep every double, whatever its notation", () => {
+  it("keep the exact value of any finite floating-point number", () => {
     fc.assert(
       fc.property(finite, (number) => {
         const native = unmarshalValue({ N: String(number) });

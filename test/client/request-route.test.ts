@@ -22,7 +22,7 @@ describe("the hash used to route a request", () => {
         ExpressionAttributeValues: { ":x": { S: "x" }, ":s": { S: "other" } },
       },
     ],
-  ])("is the hash of the partition key for %s %j", (operation, input) => {
+  ])("is the hash of the partition key if the request targets a single one (%s %j)", (operation, input) => {
     expect(tokenOfRequest(operation, input, textKey)).toBe(token);
   });
 

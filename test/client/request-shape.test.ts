@@ -80,7 +80,7 @@ describe("a response converted to the client's format", () => {
     ).toEqual({ items: [{ id: "x" }, { Id: 1 }], lastEvaluatedKey: { id: "x" }, count: 2, scannedCount: 3 });
   });
 
-  it("keeps table names in batches, and returns unprocessed work in request format", () => {
+  it("leaves table names in batch results unchanged, and returns unprocessed keys and items in a form that can be resent", () => {
     expect(
       fromWire({
         Responses: { MyTable: [{ id: { N: "1" } }] },
@@ -94,7 +94,7 @@ describe("a response converted to the client's format", () => {
     });
   });
 
-  it("gives transactional reads in order, and times as dates", () => {
+  it("keeps the order of a transaction's read results, and turns timestamps into Date objects", () => {
     expect(
       fromWire({ Responses: [{ Item: { id: { N: "1" } } }, {}], Table: { CreationDateTime: 1.5 } }),
     ).toEqual({ responses: [{ item: { id: 1 } }, {}], table: { creationDateTime: new Date(1500) } });

@@ -15,14 +15,14 @@ const delay = (failed: Partial<FailedAttempt>) =>
 
 describe("the retry policy", () => {
   it.each(["ThrottlingException", "ServiceUnavailable", "InternalServerError"] as const)(
-    "retries %s that had no effect",
+    "retries after a transient error (%s) if the request had no effect",
     (code) => {
       expect(delay({ error: { code, outcome: "none" } })).toBeGreaterThanOrEqual(0);
     },
   );
 
   it.each(["ValidationException", "ConditionalCheckFailedException", "ResourceNotFoundException"] as const)(
-    "does not retry %s",
+    "does not retry after a permanent error (%s)",
     (code) => {
       expect(delay({ error: { code, outcome: "none" }, repeatable: true })).toBeUndefined();
     },

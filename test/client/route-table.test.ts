@@ -31,7 +31,7 @@ const leader = (partition: number) => ({ partition, purpose: "leader" }) as cons
 const replica = (partition: number) => ({ partition, purpose: "replica" }) as const;
 const anyNode = { purpose: "replica" } as const;
 
-describe("the route table", () => {
+describe("the client's route table, which picks the node for each request", () => {
   it("chooses no node until it has a topology", () => {
     const table = new RouteTable();
     expect(table.epoch).toBe(0);
@@ -46,7 +46,7 @@ describe("the route table", () => {
     ]);
   });
 
-  it("names partitions by their numbers, not their positions, while the cluster splits", () => {
+  it("finds the right partition and leader for a key hash while only some partitions have been split", () => {
     const partitions = [0, 2, 1, 1].map((number) => ({ number, replicas: ["d"], leader: "abc"[number] }));
     const table = tableOf(topology({ partitions }));
     expect(table.partitionCount).toBe(3);

@@ -101,7 +101,7 @@ describe("the client's transactions", () => {
     expect(() => transaction.delete(at("b"))).toThrow(TypeError);
   });
 
-  it("say which action failed, even with a large item, and do not retry", async () => {
+  it("report which action's condition failed, with its item even if that is large, and are not retried", async () => {
     const item = { id: "c", note: "x".repeat(300_000) };
     await client.putItem({ tableName, item });
     const commit = transfer({ returnValuesOnConditionCheckFailure: "ALL_OLD" })
@@ -135,7 +135,7 @@ describe("the client's transactions", () => {
   describe.each([
     ["actions", transfer],
     ["statements", sqlTransfer],
-  ])("made of %s", (_, begin) => {
+  ])("built from item actions or PartiQL statements (%s)", (_, begin) => {
     it("retry with a new idempotency id after a cancellation, and the same id after a lost response", async () => {
       inject(cancellation("None", "TransactionConflict"), cancellation("ThrottlingError", "None"), LOST);
       await begin().commit();
@@ -163,7 +163,7 @@ describe("the client's transactions", () => {
       new CoveyError("ResourceNotFoundException", "no table"),
       new CoveyError("TransactionInProgressException", "in progress"),
     ])(
-      "report an unknown outcome if a response is lost and retries fail with $code, until a commit succeeds",
+      "report an unknown outcome if a response is lost and retries are refused ($code), and apply once if committed again",
       async (refusal) => {
         const transaction = begin();
         inject(LOST, ...always(refusal));
@@ -178,7 +178,7 @@ describe("the client's transactions", () => {
       },
     );
 
-    it("report no effect if every attempt was throttled, but an unknown outcome if the caller gave the token", async () => {
+    it("report not applied if every attempt was throttled, but an unknown outcome if the caller supplied the ClientRequestToken", async () => {
       inject(...always(throttled("tests")), ...always(throttled("tests")));
       await expect(begin().commit()).rejects.toMatchObject({ code: "ThrottlingException", outcome: "none" });
       await expect(begin({ clientRequestToken: "t" }).commit()).rejects.toBeInstanceOf(UnknownOutcomeError);

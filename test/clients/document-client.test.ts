@@ -27,7 +27,7 @@ import { documentClient, sdkClient } from "./endpoint.js";
 const TableName = "Orders";
 const WAIT = { maxWaitTime: 180, minDelay: 1, maxDelay: 1 };
 
-describe("the SDK's document client", () => {
+describe("the AWS SDK's document client, run against Covey,", () => {
   const nodes = useNodes();
   let plain: DynamoDBClient;
   /** Connected to a different node than `plain`. */
@@ -49,7 +49,7 @@ describe("the SDK's document client", () => {
     plain.destroy();
   });
 
-  it("keeps every type of value", async () => {
+  it("reads back every attribute type as it was written", async () => {
     const Item = {
       shop: "types",
       number: 1,
@@ -82,7 +82,7 @@ describe("the SDK's document client", () => {
     exact.destroy();
   });
 
-  it("updates under a condition, and shows the item when that fails", async () => {
+  it("performs a conditional update, and gets the current item back if the condition fails", async () => {
     const Key = { shop: "counter", number: 1 };
     const update = new UpdateCommand({
       TableName,

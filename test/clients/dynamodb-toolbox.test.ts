@@ -65,7 +65,7 @@ const Badge = new Entity({
   }),
 });
 
-describe("dynamodb-toolbox", () => {
+describe("the dynamodb-toolbox library, run against Covey,", () => {
   const nodes = useNodes();
   let client: DynamoDBDocumentClient;
   const ash = { master: "ash", pokemonId: "025" };

@@ -42,7 +42,7 @@ function taskEntity(client: DynamoDBClient) {
   );
 }
 
-describe("ElectroDB", () => {
+describe("the ElectroDB library, run against Covey,", () => {
   const nodes = useNodes();
   let client: DynamoDBClient;
   let tasks: ReturnType<typeof taskEntity>;

@@ -9,7 +9,7 @@ import { admitStore } from "../../storage/directory/store-admission.js";
 import { MemoryStore } from "../support/memory-store.js";
 import { SimulatedIdentity } from "../simulator/log/identity.js";
 
-test("a store that is older than a peer remembers loses its vote, and advances its boot count and generation", async () => {
+test("a node that starts on older data than a peer remembers is flagged as rolled back, and raises its start count and data version", async () => {
   const [a, b] = [new Node("a"), new Node("b")];
   await a.start(b);
   await b.start(a);
@@ -26,7 +26,7 @@ test("a store that is older than a peer remembers loses its vote, and advances i
   expect(b.memory.isOutdated(a.identity)).toBe(false);
 });
 
-test("a running node that learns that its store is an older copy is ignored by its peers, and exits", async () => {
+test("a running node that learns that its data directory was rolled back is ignored by its peers, and exits", async () => {
   const [a, b] = [new Node("a"), new Node("b")];
   await a.start(b);
   await b.start(a);
@@ -46,7 +46,7 @@ test("a running node that learns that its store is an older copy is ignored by i
   expect(a.identity.distrusted).toMatch(/older copy/);
 });
 
-test("a rebuilt store keeps its vote when a peer returns that remembers a later state of the lost store", async () => {
+test("a node rebuilt after losing its data is not flagged as rolled back by a returning peer that remembers the lost data", async () => {
   const [a, b, c] = [new Node("a"), new Node("b"), new Node("c")];
   await a.start(b, c);
   await b.start(a, c);
@@ -74,7 +74,7 @@ test("a rebuilt store keeps its vote when a peer returns that remembers a later 
   expect([a.identity.distrusted, a.hasEnded]).toEqual([undefined, false]);
 });
 
-test("a loss that an operator accepted stays accepted when a peer returns that remembers a later state", async () => {
+test("a node whose data loss an operator accepted is not flagged again by a returning peer that remembers the lost data", async () => {
   for (const returns of ["before the start", "during the start"]) {
     const [a, b] = [new Node("a"), new Node("b")];
     await a.start(b);
@@ -98,7 +98,7 @@ test("a loss that an operator accepted stays accepted when a peer returns that r
   }
 });
 
-test("an accepted loss does not cover ballots that an earlier start may have used", async () => {
+test("a rolled-back node that could reuse ballots from an earlier start exits, even if an operator accepted its data loss", async () => {
   const [a, b] = [new Node("a"), new Node("b")];
   await a.start(b);
   await b.start(a);
@@ -114,7 +114,7 @@ test("an accepted loss does not cover ballots that an earlier start may have use
   expect([a.identity.distrusted, a.hasEnded]).toEqual([expect.stringMatching(/older copy/), true]);
 });
 
-test("a node that merely restarts keeps its vote, and store generations do not advance without writes", async () => {
+test("a normal restart is not mistaken for a disk rollback, and the counter that detects rollbacks stands still on idle nodes", async () => {
   const [a, b] = [new Node("a"), new Node("b")];
   await a.start(b);
   await b.start(a);
@@ -130,7 +130,7 @@ test("a node that merely restarts keeps its vote, and store generations do not a
   expect([a.identity.storeGeneration, b.identity.storeGeneration]).toEqual(generations);
 });
 
-test("nodes poll each other immediately after a write, and rarely otherwise", async () => {
+test("nodes exchange the counters that detect disk rollbacks right after a write, and rarely otherwise", async () => {
   const [a, b] = [new Node("a"), new Node("b")];
   await a.start(b);
   await b.start(a);

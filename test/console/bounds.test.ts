@@ -67,7 +67,7 @@ describe("a CSV download from the console", () => {
     );
   });
 
-  it("stops reading at its limit", async () => {
+  it("fails with advice to use the export command once it exceeds its size limit", async () => {
     function* endless(): Generator<Item[]> {
       for (;;) yield [{ id: { S: "x".repeat(1_000) } }];
     }
@@ -84,7 +84,7 @@ describe("the console's list of stream changes", () => {
   const none = { event: undefined, text: undefined };
   const idsOf = (changes: StreamRecord[]): number[] => changes.map(({ eventID }) => Number(eventID));
 
-  it("keeps the latest changes, and the latest that match the filter", () => {
+  it("keeps the most recent changes, plus older ones that match the user's filter", () => {
     const filter = { event: "REMOVE", text: 'item "7"' };
     const changes = range(0, 500).reduce<StreamRecord[]>(
       (kept, n) => withRecords(kept, [record(n)], filter),

@@ -67,7 +67,7 @@ describe("the console's item editor", () => {
     ['{"list": ["x", "aG8="]}', { list: { L: [{ S: "x" }, { B: "aG8=" }] } }],
     ['{"set": 5}', { set: { N: "5" } }],
   ])(
-    "keeps set and binary types where they still fit when the plain JSON is edited to %s",
+    "preserves set and binary types, which plain JSON cannot express, if the edited value still suits them (%s)",
     (text, expected) => {
       expect(edited(text)).toEqual(expected);
     },
@@ -149,7 +149,7 @@ describe("saving an edited item", () => {
     expect(await readItem(api, table, key)).toEqual(theirs);
   });
 
-  it("conflicts if another user added an attribute before the save, but keeps one added during it", async () => {
+  it("reports a conflict if another user added an attribute earlier, but succeeds and keeps one added while the save is running", async () => {
     const theirs = { ...seen, d: { S: "theirs" } };
     await put(theirs);
     expect(await editItem(api, table, seen, mine)).toEqual({ kind: "conflict", stored: theirs });

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { cellPath, clockwise, indexAt, middleOf } from "../../console/pages/ring/geometry.js";
 import { PartitionMap } from "../../core/partition-map.js";
 
-it("the ring places partitions by their tokens in the middle of a split", () => {
+it("the console's hash ring diagram places partitions by token range while only some of them have been split", () => {
   const map = PartitionMap.of(2, 3);
   const ranges = [0, 1, 2].map((partition) => map.rangeOf(partition));
   expect(clockwise(ranges)).toEqual([0, 2, 1]);

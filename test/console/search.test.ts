@@ -53,9 +53,12 @@ describe("an item search in the console", () => {
     [{ index: "wide", key: ["p", "1"], operator: ">" }, "a ab b c"],
     [{ index: "wide", key: ["p", "1", "0"], operator: ">" }, "b c"],
     [{ index: "wide", key: ["p", "1", "0", "a"], operator: ">" }, "ab"],
-  ])("with the parameters %j finds the items %s", async (search, expected) => {
-    expect(await found(search)).toBe(expected);
-  });
+  ])(
+    "with given key conditions and sort order (%j) returns the matching items in order (%s)",
+    async (search, expected) => {
+      expect(await found(search)).toBe(expected);
+    },
+  );
 
   it.each<[string, Filter["operator"], Filter["type"], string[], string]>([
     ["n", "=", "N", ["1"], "b c"],
@@ -100,12 +103,15 @@ describe("an item search in the console", () => {
     [{ filters: '[["n","=","N","x"]]' }, 'needs a number, not "x"'],
     [{ filters: '[["n","= :x OR","N","1"]]' }, '"filters" in the address'],
     [{ filters: "{" }, '"filters" in the address'],
-  ])("refuses the URL parameters %j", (parameters, message) => {
-    expect(() => requestOf(table, searchOf(parameters))).toThrow(message);
-  });
+  ])(
+    "is refused with an explanation if its URL parameters are incomplete or invalid (%j)",
+    (parameters, message) => {
+      expect(() => requestOf(table, searchOf(parameters))).toThrow(message);
+    },
+  );
 });
 
-describe("the code snippet for a request", () => {
+describe("the code snippet that the web console generates for a request", () => {
   const hostile = "'; echo $(id) `id` \"\\\n\u2028\u202e\u001b${x} 😀";
   const request = requestOf(table, {
     ...searchOf({ key: hostile, order: "descending" }),
@@ -113,7 +119,7 @@ describe("the code snippet for a request", () => {
   });
   const { ExpressionAttributeNames, ExpressionAttributeValues } = request.input;
 
-  it("reaches the AWS CLI unchanged through a shell", () => {
+  it("is quoted so that a shell passes its arguments to the AWS CLI intact", () => {
     const script = `aws() { printf '%s\\0' "$@"; }\n${snippetOf(request, "AWS CLI")}`;
     const words = execFileSync("sh", ["-c", script], { encoding: "utf8" }).split("\0").slice(0, -1);
     expect(words.map((word): unknown => (word.startsWith("{") ? JSON.parse(word) : word))).toEqual([
@@ -123,7 +129,7 @@ describe("the code snippet for a request", () => {
     ]);
   });
 
-  it("makes the same request in JavaScript", () => {
+  it("in JavaScript evaluates to the original request, including special characters and binary values", () => {
     const [literal] = /^const request = [^]*^};$/m.exec(snippetOf(request, "JavaScript"))!;
     expect(runInNewContext(`${literal} request`, { Buffer })).toEqual({
       ...request.input,

@@ -25,7 +25,7 @@ function setUp({ hasClients, ...options }: Partial<BackgroundOptions> & { hasCli
   return { clock, background, endClients, work, stepsOf, pass };
 }
 
-describe("background work (S25)", () => {
+describe("background work, which is throttled in favor of client requests (S25)", () => {
   it("runs concurrently and without pauses while there are no clients", async () => {
     const { work, stepsOf, pass } = setUp({ hasClients: false });
     for (let i = 0; i < 4; i++) void work("copy", 5);
@@ -52,7 +52,7 @@ describe("background work (S25)", () => {
     { percent: 20, contention: 2, steps: 45 },
     { percent: 20, contention: 100, steps: 24 },
   ])(
-    "is limited to $percent% of the time under client load, reduced for a CPU contention factor of $contention",
+    "runs at most $percent% of the time under client load, and less if the CPU is contended (contention factor: $contention)",
     async (row) => {
       const { percent, contention } = row;
       const { work, stepsOf, pass } = setUp({ hasClients: true, percent, contention: () => contention });

@@ -8,7 +8,7 @@ const anyBallot: fc.Arbitrary<Ballot> = fc.record({
   boot: fc.integer({ min: 1, max: 3 }),
 });
 
-describe("ballots", () => {
+describe("ballots (the proposal numbers of the consensus protocol)", () => {
   it("are ordered by round, then by node, then by boot id", () => {
     const ascending: Ballot[] = [
       BALLOT_NONE,
@@ -35,7 +35,7 @@ describe("ballots", () => {
     );
   });
 
-  it("are all greater than BALLOT_NONE", () => {
+  it("are all greater than the placeholder that stands for no ballot", () => {
     fc.assert(
       fc.property(anyBallot, (ballot) => {
         expect(compareBallots(BALLOT_NONE, ballot)).toBeLessThan(0);

@@ -7,10 +7,13 @@ it.each([
   [[SLICE_BYTES], 0],
   [[SLICE_BYTES, 0, 1], 1],
   [[3, 3 * SLICE_BYTES, 0, 100_000], 3],
-])("concatenating buffers of %j bytes yields to the event loop %i times", async (lengths, pauses) => {
-  let turns = 0;
-  const clock = { atTurnEnd: (callback: () => void) => void (turns++, setImmediate(callback)) };
-  const pieces = lengths.map((length) => randomBytes(length));
-  expect((await concatInSlices(pieces, clock)).equals(Buffer.concat(pieces))).toBe(true);
-  expect(turns).toBe(pauses);
-});
+])(
+  "concatenating large buffers yields to the event loop between chunks (buffer sizes: %j, yields: %i)",
+  async (lengths, pauses) => {
+    let turns = 0;
+    const clock = { atTurnEnd: (callback: () => void) => void (turns++, setImmediate(callback)) };
+    const pieces = lengths.map((length) => randomBytes(length));
+    expect((await concatInSlices(pieces, clock)).equals(Buffer.concat(pieces))).toBe(true);
+    expect(turns).toBe(pauses);
+  },
+);

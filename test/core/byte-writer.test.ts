@@ -77,7 +77,7 @@ function plain(value: Field["value"]): Field["value"] {
 }
 
 describe("a binary record", () => {
-  it("matches the reference encoder at any initial capacity, and reads back", () => {
+  it("is encoded as a simple reference encoder does it, whatever the writer's initial buffer size, and decodes to the same fields", () => {
     fc.assert(
       fc.property(fc.array(field, { maxLength: 12 }), fc.nat(64), (fields, capacity) => {
         const writer = new ByteWriter(capacity);
@@ -125,7 +125,7 @@ describe("a binary record", () => {
     expect(() => new ByteReader(new Uint8Array(20).fill(0x80)).varint()).toThrow(MalformedRecordError);
   });
 
-  it("hands out byte strings without copying them", () => {
+  it("returns its byte fields as views of its buffer, without copying them", () => {
     const record = new ByteWriter().bytes(Uint8Array.of(1, 2, 3)).finish();
     expect(new ByteReader(record).bytes().buffer).toBe(record.buffer);
   });
@@ -148,7 +148,7 @@ describe("48-bit integers", () => {
     );
   });
 
-  it("the writer keeps a short length-prefixed field that is written at the very end of its buffer", () => {
+  it("the binary writer does not lose the bytes of a length-prefixed field that ends exactly at the end of its buffer", () => {
     const writer = new ByteWriter(4).byte(1);
     const mark = writer.begin(2);
     writer.byte(7);

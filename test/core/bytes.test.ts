@@ -10,7 +10,7 @@ const bytes = fc
   .map((list) => Uint8Array.from(list));
 
 describe("comparing bytes", () => {
-  it("agrees with the order of hexadecimal digits", () => {
+  it("orders random byte arrays the same way as their hexadecimal strings", () => {
     fc.assert(
       fc.property(bytes, bytes, (a, b) => {
         const [x, y] = [Buffer.from(a).toString("hex"), Buffer.from(b).toString("hex")];
@@ -21,7 +21,7 @@ describe("comparing bytes", () => {
   });
 });
 
-describe("the end of a prefix", () => {
+describe("the exclusive upper bound of a key prefix's range", () => {
   it("is the smallest key above every key with that prefix", () => {
     fc.assert(
       fc.property(bytes, bytes, (prefix, other) => {
@@ -55,7 +55,7 @@ describe("the end of a prefix", () => {
   });
 });
 
-describe("bytes as a map key", () => {
+describe("byte arrays converted to Map keys", () => {
   it("give equal keys only for equal bytes, wherever they are in memory", () => {
     fc.assert(
       fc.property(bytes, bytes, (a, b) => {

@@ -25,7 +25,7 @@ it("a node's key pair is unchanged after it is serialized and parsed", () => {
   expect(() => NodeKey.parse("no key")).toThrow();
 });
 
-it("a node id that is a public key's fingerprint can be told from one generated without a key pair", () => {
+it("a node id's format shows whether or not it was derived from the node's public key", () => {
   expect(isKeyed(NodeKey.create().nodeId)).toBe(true);
   expect(isKeyed("00112233445566aa")).toBe(false);
 });

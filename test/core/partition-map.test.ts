@@ -32,7 +32,7 @@ describe("a partition map after splits", () => {
     .nat(4)
     .chain((bits) => fc.tuple(fc.constant(2 ** bits), fc.integer({ min: 2 ** bits, max: 100 })));
 
-  it("gives the upper half of one partition to the next child, and changes no other partition", () => {
+  it("gives each new partition the upper half of its parent's hash range, and changes no other partition", () => {
     fc.assert(
       fc.property(counts, ([foundingCount, child]) => {
         const [before, after] = [
@@ -53,7 +53,7 @@ describe("a partition map after splits", () => {
     );
   });
 
-  it("runs work for both halves of a partition that splits before its work is done", async () => {
+  it("reruns a per-partition task on both halves if the partition splits before the task is done", async () => {
     const router = { current: { map: PartitionMap.of(2) } as Partitions };
     const ranges = await forEachPartition(router, 1, async (partition, { map }) => {
       if (map.all.length > 2) return map.rangeOf(partition).firstToken / 2 ** 30;
@@ -116,7 +116,7 @@ it.each([
       [0, 5],
     ],
   ],
-] as const)("rejects a partition map with %s", (_, ranges) => {
+] as const)("an invalid map of hash ranges to partitions is rejected: %s", (_, ranges) => {
   expect(
     () => new PartitionMap(ranges.map(([partition, firstToken]) => ({ partition, firstToken }))),
   ).toThrow(RangeError);

@@ -7,7 +7,7 @@ const draws = (seed: number, count: number): number[] => {
   return Array.from({ length: count }, () => random.next());
 };
 
-describe("a seeded generator", () => {
+describe("a seeded random number generator", () => {
   it("gives the same numbers for the same seed, and others for another", () => {
     expect(draws(42, 20)).toEqual(draws(42, 20));
     expect(draws(42, 20)).not.toEqual(draws(43, 20));

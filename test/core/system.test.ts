@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { newId, SystemClock, systemRandom } from "../../core/system.js";
 
-describe("the machine's clock", () => {
+describe("the wrapper around the system clock and timers", () => {
   it("never goes back", () => {
     const clock = new SystemClock();
     let before = clock.monotonicMs();
@@ -19,7 +19,7 @@ describe("the machine's clock", () => {
     expect(told).toBeLessThanOrEqual(Date.now());
   });
 
-  it("runs callbacks once after a delay, repeatedly at an interval, and at the end of the turn", async () => {
+  it("runs callbacks once after a delay, repeatedly at an interval, or at the end of the current event loop turn", async () => {
     const clock = new SystemClock();
     const calls: string[] = [];
     await new Promise<void>((resolve) => {
@@ -47,8 +47,8 @@ describe("the machine's clock", () => {
   });
 });
 
-describe("the machine's randomness", () => {
-  it("differs from one generator to the next", () => {
+describe("the production (unseeded) random number generator", () => {
+  it("produces different numbers in each instance", () => {
     const first = Array.from({ length: 8 }, () => systemRandom().next());
     expect(new Set(first).size).toBeGreaterThan(1);
   });

@@ -31,7 +31,7 @@ it.each([
   ["B", "AAE=", { B: "AAE=" }, "not base64!"],
   ["S", "7", { S: "7" }, ""],
 ])(
-  "an operator's lookup of a key of type %s names the partition that GetItem reads",
+  "the admin lookup of a key's partition returns the partition that GetItem actually reads (key type %s)",
   async (type, text, value, wrong) => {
     const node = new SingleNode({ partitionCount: 64 });
     await createTable(node, "things", `id:${type}`);

@@ -166,7 +166,7 @@ describe("reading many large items", () => {
     for (const { value } of read.mock.settledResults) expect(value.length).toBeLessThan(100);
   });
 
-  it("an index backfill and its consistency check both cope with the items' size", async () => {
+  it("an index backfill and the index consistency check both complete with correct results", async () => {
     const node = await start();
     await putAll(node, 14, controls());
     await attach(node, 1);

@@ -133,7 +133,7 @@ describe("the Helm chart", needs("helm"), () => {
     expect(verbsOnSecrets(full)).toEqual([]);
   });
 
-  it("mounts the cluster secret only in nodes and `covey provision`, without subPath, so that rotations arrive", () => {
+  it("mounts the cluster secret only in nodes and `covey provision`, without subPath, so that pods see a rotated secret", () => {
     const commands = workloadsOf(full).flatMap(({ spec }) => {
       const { volumes = [], containers, initContainers = [] } = spec.template.spec!;
       const volume = volumes.find(({ secret }) => secret?.secretName === "own-secret");

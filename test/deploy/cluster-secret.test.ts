@@ -35,7 +35,7 @@ function provision(options: { protect?: true } = {}): Promise<string> {
   });
 }
 
-it("provisioning never overwrites an existing Kubernetes Secret, and publishes a CA certificate per secret in it", async () => {
+it("provisioning never overwrites an existing Kubernetes Secret, and publishes a CA certificate for each cluster secret stored there", async () => {
   await provision();
   const created = api.stored.get(SECRET)!;
   await expect(provision()).rejects.toThrow("has not appeared");

@@ -25,7 +25,7 @@ describe("the kustomize files", needs("helm"), () => {
     return templates;
   }
 
-  it("match the Helm chart: the base has its default output, and the production overlay the objects that differ", async () => {
+  it("are up to date with the Helm chart: the base holds its default manifests, the overlay those that production values change", async () => {
     const base = render({});
     for (const [template, documents] of base)
       await expect(HEADER + documents.join("---\n")).toMatchFileSnapshot(

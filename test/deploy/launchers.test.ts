@@ -17,7 +17,7 @@ it("the shebang line of the covey command passes the required V8 flags to Node.j
 it.each([
   ["Dockerfile", "ENV "],
   ["covey.service", "Environment="],
-])("%s sets the environment variables that tune malloc for a node", (file, prefix) => {
+])("the deployment file %s sets the environment variables that tune malloc for a node", (file, prefix) => {
   const variables = Object.entries(MALLOC_ENVIRONMENT).map(([name, value]) => `${name}=${value}`);
   expect(linesOf(file)).toContain(prefix + variables.join(" "));
 });

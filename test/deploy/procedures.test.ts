@@ -19,7 +19,7 @@ it("the guide's kubectl uninstall command uses --ignore-not-found, because the s
   expect(guide).toContain("kubectl delete -k OVERLAY --ignore-not-found");
 });
 
-it("the Kubernetes guide says to set the node label by which production pods are spread", () => {
+it("the Kubernetes guide tells the reader to set the node label that the production topologySpreadConstraints depend on", () => {
   const set = readFileSync(join(DEPLOY, "overlays/production/rendered/stateful-set.yaml"), "utf8");
   const [, label] = /topologySpreadConstraints:\s+- topologyKey: (\S+)/.exec(set)!;
   expect(guide).toContain(`kubectl label node MACHINE ${label}=`);

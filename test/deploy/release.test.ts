@@ -45,7 +45,7 @@ it("the release notes are the newest section of the changelog, with relative lin
   );
 });
 
-it("the release script distinguishes a missing program from one that fails", () => {
+it("the release script's check of required tools says whether a tool is not installed, or is installed but fails", () => {
   expect(problemWith(["true"])).toBeUndefined();
   expect(problemWith(["no-such-program", "version"])).toBe("no-such-program is not installed");
   expect(problemWith(["sh", "-c", "echo no engine >&2; exit 1"])).toMatch(/fails: no engine$/);

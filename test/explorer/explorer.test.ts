@@ -26,12 +26,12 @@ describe("exploring every order of messages between three replicas", () => {
     expect(violation).toBeUndefined();
   });
 
-  test("would find a replica that forgets its promise in a crash", () => {
+  test("detects a planted bug that makes a replica lose its Paxos promise in a crash", () => {
     const { violation } = explore({ ...twoLeaders, crashesMax: 1, loss: "promise", worldsMax: 400_000 });
     expect(violation?.message).toMatch(/committed/);
   });
 
-  test("would find a replica that forgets its log in a crash", () => {
+  test("detects a planted bug that makes a replica lose its log in a crash", () => {
     const { violation } = explore({ ...twoLeaders, crashesMax: 1, loss: "log", worldsMax: 400_000 });
     expect(violation?.message).toMatch(/committed/);
   });

@@ -85,7 +85,7 @@ test("three nodes find each other through one seed, and notice when one stops an
   await until(() => expect(states(first)["node-2"]).toBe("left"));
 });
 
-test("a changed status reaches the others", async () => {
+test("a change to a node's status reaches other nodes by gossip", async () => {
   const first = await startNode(1);
   const second = await startNode(2, { seeds: seedsOf(first) });
   await until(() => expect(first.members()).toHaveLength(2));
@@ -96,7 +96,7 @@ test("a changed status reaches the others", async () => {
   });
 });
 
-test("a node that restarts elsewhere with a higher boot count takes over its identity", async () => {
+test("a node that restarts at another address is recognized as the same member", async () => {
   const first = await startNode(1);
   const second = await startNode(2, { seeds: seedsOf(first) });
   await until(() => expect(first.members()).toHaveLength(2));
@@ -216,7 +216,7 @@ test("a taken port fails the start with an error that names it", async () => {
   await new Promise((resolve) => server.close(resolve));
 });
 
-test("a copy of a running node's identity gives way before it finishes joining, and the original keeps running", async () => {
+test("a clone of a running node, with the same node id, gives up joining, and the original keeps running", async () => {
   const seed = await startNode(1);
   const firstEvents: GossipEvent[] = [];
   const first = await startNode(2, { seeds: seedsOf(seed), events: firstEvents });
@@ -245,7 +245,7 @@ test("a copy of a running node's identity gives way before it finishes joining, 
   );
 });
 
-test("an older copy of an identity gives way if the cluster remembers a later run", async () => {
+test("a node started from an old copy of its data gives up joining if the cluster remembers a later start of it", async () => {
   const seed = await startNode(1);
   const later = await startNode(2, { seeds: seedsOf(seed), self: recordOf(2, { bootCount: 7 }) });
   await until(() => expect(seed.members()).toHaveLength(2));

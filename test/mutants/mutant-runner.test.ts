@@ -24,7 +24,7 @@ describe("bugs injected by mutation testing", () => {
     expect(verdict.kind === "caught" && verdict.failure.invariant).toMatch(by);
   });
 
-  test("do not count as caught by a seed that also fails without the mutation", async () => {
+  test("do not count as caught by a simulation run that also fails without the mutation", async () => {
     const harmless = { name: "nothing is changed", rule: "none", patches: [] };
     const file = "test/simulator/seeds/seed-run.ts";
     const from = "return { seed, report:";

@@ -6,16 +6,16 @@ import { patchedSources, readSources } from "./mutant-runner.js";
 
 const sources = await readSources(process.cwd());
 
-describe("mutants", () => {
+describe("the patches that inject bugs for mutation testing", () => {
   test.each(all)("apply to the current source: $name", (mutant) => {
     expect(patchedSources(sources, mutant).size).toBeGreaterThan(0);
   });
 
-  test("exist for all known seeds", () => {
+  test("include every bug named in the list of simulator seeds that are known to catch a bug", () => {
     expect(all.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(KNOWN_SEEDS)));
   });
 
-  test("must match the source exactly once", () => {
+  test("are rejected unless the text to replace occurs exactly once in the source file", () => {
     const patch = { file: "a.ts", from: "x", to: "y" };
     expect(patched("a x b", patch)).toBe("a y b");
     expect(() => patched("x x", patch)).toThrow(/holds 2 times/);

@@ -3,7 +3,7 @@ import { SystemClock } from "../../core/system.js";
 import { coreContention } from "../../node/core-contention.js";
 import { ManualClock } from "../support/single-node.js";
 
-test("contention compares the time spent waiting for a core with the time spent running, since the last sample", () => {
+test("the CPU contention factor compares the time spent waiting for a core with the time spent running, since the last sample", () => {
   const clock = new ManualClock();
   let stats = "1000 0 5\n";
   const contention = coreContention(clock, () => stats);
@@ -17,6 +17,6 @@ test("contention compares the time spent waiting for a core with the time spent 
   expect(contention()).toBe(1);
 });
 
-test("contention is at least 1 on this machine", () => {
+test("the CPU contention factor measured on the real machine is at least 1, the value for no contention", () => {
   expect(coreContention(new SystemClock())()).toBeGreaterThanOrEqual(1);
 });

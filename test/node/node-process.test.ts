@@ -106,14 +106,20 @@ describe("a node that cannot continue", () => {
   it.each([
     ["store-fenced", 1],
     ["removed", 0],
-  ] as const)("because of %s stops, says why in one line, and exits with %i", async (problem, exitCode) => {
-    const node = { ...nodeThatStops(), refused: Promise.resolve(new StartError(problem, "it was removed")) };
-    const { host, done } = launch(() => Promise.resolve(node));
-    await done;
-    expect(await host.exited).toBe(exitCode);
-    expect(host.errors).toEqual(["covey: it was removed\n"]);
-    expect(node.stops).toBe(1);
-  });
+  ] as const)(
+    "because it was removed or its data directory was banned (%s) stops, says why in one line, and exits with %i",
+    async (problem, exitCode) => {
+      const node = {
+        ...nodeThatStops(),
+        refused: Promise.resolve(new StartError(problem, "it was removed")),
+      };
+      const { host, done } = launch(() => Promise.resolve(node));
+      await done;
+      expect(await host.exited).toBe(exitCode);
+      expect(host.errors).toEqual(["covey: it was removed\n"]);
+      expect(node.stops).toBe(1);
+    },
+  );
 });
 
 describe("a signal to the node's process", () => {
@@ -192,13 +198,16 @@ describe("a failure in the node's process", () => {
     expect(lines[0]).toMatchObject({ level: "fatal", err: { type: "TypeError", message: "broken" } });
   });
 
-  it.each(["uncaughtException", "unhandledRejection"])("reported as %s exits with code 70", async (event) => {
-    const { host, lines, done } = launch(() => Promise.resolve(nodeThatStops()));
-    await done;
-    host.emit(event, new Error("lost"));
-    expect(host.exitCodes).toEqual([70]);
-    expect(lines[0]).toMatchObject({ level: "fatal", err: { message: "lost" } });
-  });
+  it.each(["uncaughtException", "unhandledRejection"])(
+    "that no code catches (%s) is logged as fatal and exits with code 70",
+    async (event) => {
+      const { host, lines, done } = launch(() => Promise.resolve(nodeThatStops()));
+      await done;
+      host.emit(event, new Error("lost"));
+      expect(host.exitCodes).toEqual([70]);
+      expect(lines[0]).toMatchObject({ level: "fatal", err: { message: "lost" } });
+    },
+  );
 
   it("caused by a failed assertion logs the violated invariant and exits with code 70", async () => {
     const { host, lines, done } = launch(() => Promise.resolve(nodeThatStops()));

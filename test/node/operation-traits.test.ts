@@ -24,7 +24,7 @@ describe("lists of operation names", () => {
     expect(NAMES.map((name) => [name, traitsOf(name).effect])).toEqual(onServer);
   });
 
-  it("gRPC has a typed method for every operation that is not listed as an exception", () => {
+  it("every operation has its own gRPC method, except DescribeEndpoints, DescribeLimits and those of features that Covey lacks", () => {
     const untyped = [
       "DescribeEndpoints",
       "DescribeLimits",
@@ -84,13 +84,16 @@ describe("when the memory for responses is full", () => {
     ["ExecuteStatement", (statement: object) => statement],
     ["BatchExecuteStatement", (statement: object) => ({ Statements: [statement] })],
     ["ExecuteTransaction", (statement: object) => ({ TransactStatements: [statement] })],
-  ])("%s is refused for a SELECT, but still gets its response for an UPDATE", async (operation, inputOf) => {
-    const endpoint = await fullEndpoint();
-    expect((await endpoint.call(operation, inputOf(SELECT))).text.slice(0, 200)).toMatch(
-      /memory for responses/,
-    );
-    expect((await endpoint.call(operation, inputOf(UPDATE))).status).toBe(200);
-  });
+  ])(
+    "a PartiQL request (%s) is refused if it is a SELECT, but succeeds if it is an UPDATE",
+    async (operation, inputOf) => {
+      const endpoint = await fullEndpoint();
+      expect((await endpoint.call(operation, inputOf(SELECT))).text.slice(0, 200)).toMatch(
+        /memory for responses/,
+      );
+      expect((await endpoint.call(operation, inputOf(UPDATE))).status).toBe(200);
+    },
+  );
 
   it("an error that returns an item is still sent, and counts against memory", async () => {
     const endpoint = await fullEndpoint();

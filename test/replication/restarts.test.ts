@@ -43,7 +43,7 @@ async function restart(node: ReplicaNode, { distrusted = false } = {}): Promise<
   await pass(100);
 }
 
-test("two starts of a node share no request id and no operation id", async () => {
+test("a restarted node does not reuse request ids or idempotency ids", async () => {
   for (const value of [1, 2]) {
     await restart(n3);
     await put(n3, "x", value);
@@ -54,7 +54,7 @@ test("two starts of a node share no request id and no operation id", async () =>
   expect(forwards[1]!.operationId).not.toBe(forwards[0]!.operationId);
 });
 
-test("a replica that lost its state does not regain its vote from replies to an earlier start", async () => {
+test("a replica that lost data does not regain its vote from replies that were sent before its latest restart", async () => {
   await put(n1, "x", 1);
   await restart(n3, { distrusted: true });
   await pass(10_000);
@@ -75,7 +75,7 @@ test("a replica that lost its state does not regain its vote from replies to an 
   expect(await get(n2, "x", "strong")).toBe(2);
 });
 
-test("an undetected older copy of a store does not write different entries under a ballot that it has already used", async () => {
+test("a node whose disk was rolled back undetected does not write different entries under a ballot that it already used", async () => {
   const [older, restoreIdentity] = [n1.disk.copy(), n1.identity.copy()];
   n3.crash({ powerCut: false });
   await put(n1, "x", 1);
@@ -91,7 +91,7 @@ test("an undetected older copy of a store does not write different entries under
   expect(lastBallot).not.toEqual(used);
 });
 
-test("the last chunk of an earlier start's transfer does not finish a new one", async () => {
+test("the last chunk of a snapshot transfer from before a restart does not finish a new transfer", async () => {
   for (const key of ["a", "b", "c"]) await put(n1, key, 1);
   await restart(n3, { distrusted: true });
   await pass(10_000);
@@ -105,7 +105,7 @@ test("the last chunk of an earlier start's transfer does not finish a new one", 
   expect(await get(n3, "a", "eventual")).toBe(1);
 });
 
-test("a new scrub replaces one that an earlier start left open", async () => {
+test("a restarted node can run a scrub (comparison of replicas) even if a peer still has its previous one open", async () => {
   await put(n1, "x", 1);
   await pass(1_000);
   // Restart often enough that the random ids go both up and down.
@@ -120,7 +120,7 @@ test("a new scrub replaces one that an earlier start left open", async () => {
   }
 });
 
-test("an eventual read ignores a commit index reply that was meant for an earlier start (R37)", async () => {
+test("an eventually consistent read ignores a commit index reply from before its node restarted (R37)", async () => {
   const readAfterPut = async (value: number) => {
     await put(n1, "x", value);
     await pass(5);

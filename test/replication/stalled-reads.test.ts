@@ -103,7 +103,7 @@ function setRecord(key: string): Promise<number | undefined> {
   return world.within(8_000, group.compareAndSet([change]));
 }
 
-test("a read finds its row although the partition moves away and is deleted meanwhile", async () => {
+test("a read stalled on disk returns its row even if the partition moves to other nodes and is deleted locally", async () => {
   const resume = stall("reads");
   const read = readX();
   await pass(100);
@@ -113,7 +113,7 @@ test("a read finds its row although the partition moves away and is deleted mean
   expect(await world.within(10_000, read)).toEqual([1]);
 });
 
-test("a read that waited for a write until a transfer had begun finds its row", async () => {
+test("a read that waits for a stalled write returns its row even if a snapshot transfer clears the replica meanwhile", async () => {
   const resumeWrites = stall("writes");
   await put(n1, "x", 2);
   const read = readX();
@@ -135,7 +135,7 @@ test("a read that waited for a write until a transfer had begun finds its row", 
 });
 
 test.each(["during", "after"])(
-  "the copy of the system group has all records of its version when a stall ends %s a transfer",
+  "a node's cached cluster metadata misses no record if a stalled reload resumes %s a snapshot transfer",
   async (when) => {
     const group = groups.get(n1)!;
     const replica = n1.driver.replicaOf(SYSTEM_PARTITION)!;
@@ -160,7 +160,7 @@ test.each(["during", "after"])(
   },
 );
 
-test("a replica that is closed during a scrub does not vote against the rows that it has not read", async () => {
+test("a replica that is removed during a comparison of replicas does not get rows deleted that it has not yet read", async () => {
   const items = { gte: Uint8Array.of(1), lt: Uint8Array.of(2) };
   const before = rowsOf(n1, 0, items);
   await replaceRow(world, n2, { family: 0, key: before[0]!.key });

@@ -70,7 +70,7 @@ function expectSound(
   });
 }
 
-describe("a placement", () => {
+describe("the placement of replicas on nodes", () => {
   test("gives every node its share rounded down or up, in as many zones as there are, whatever weights and zones", () => {
     fc.assert(
       fc.property(anyMembers, fc.constantFrom(1, 2, 3, 5), (members, replicationFactor) => {
@@ -117,7 +117,7 @@ describe("a placement", () => {
     expect(replicasMoved(before, after)).toBe(21);
   });
 
-  test("moves at most 1.15 times the ideal, or one replica more, when one of 3 to 100 nodes joins or leaves", () => {
+  test("moves at most 1.15 times the minimum number of replicas, or one extra, when one of 3 to 100 nodes joins or leaves", () => {
     fc.assert(
       fc.property(shapes, (shape) => {
         const { partitionCount, replicationFactor, nodes } = shape;
@@ -192,13 +192,13 @@ describe("a placement", () => {
   });
 });
 
-describe("the numbers in ADR 4", () => {
+describe("the replica placement statistics in the design document (ADR 4)", () => {
   test("match the measured values", () => {
     const document = readFileSync(new URL("../../docs/adr/0004-placement.md", import.meta.url), "utf8");
     expect(document).toContain(statsTable());
   });
 
-  test("meet the targets if the zones have equal weight", () => {
+  test("meet the targets for load balance and data movement if the zones have equal weight", () => {
     for (const shape of [
       { nodes: 99, zones: 3, partitionCount: 1024, replicationFactor: 3 },
       { nodes: 50, zones: 5, partitionCount: 64, replicationFactor: 3 },

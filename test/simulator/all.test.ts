@@ -3,7 +3,7 @@ import { test } from "vitest";
 import { runTestSeeds } from "./seeds/test-seeds.js";
 import { WORKLOADS } from "./simulations.js";
 
-test("workloads that run together find no violation", async () => {
+test("all simulated workloads running together under injected faults violate no invariant", async () => {
   const faults = [
     "stop",
     "emptyDirectory",

@@ -63,7 +63,7 @@ it.each([
   ["ECDHE+AESGCM", /certificate/],
   ["ALL:!AESGCM:!CHACHA20", /handshake failure/],
 ])(
-  "webhook and S3 requests offer no CBC cipher suites (TLS server limited to %s)",
+  "webhook and S3 deliveries never negotiate a weak CBC cipher suite in TLS (receiver supports only %s)",
   async (ciphers, reason) => {
     const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
     const holder = { name: "receiver", privateKey, hosts: ["127.0.0.1"], uri: "test:receiver" };

@@ -151,7 +151,7 @@ describe("a webhook that receives a table's stream records", () => {
       return undefined;
     };
 
-    it("for one record has that record skipped after a few minutes in which it accepts others", async () => {
+    it("for one particular record causes that record to be skipped, once it has accepted other records for a few minutes", async () => {
       const hook = webhook({ giveUpAfterMinutes: 5 });
       let others = 0;
       const sendOther = () => hook.deliver([recordOf("b", others++)], NEVER);
@@ -165,7 +165,7 @@ describe("a webhook that receives a table's stream records", () => {
       );
     });
 
-    it("for all records has none of them skipped, even if it recovers briefly in between", async () => {
+    it("for all records causes no record to be skipped, even if it recovers briefly in between", async () => {
       const hook = webhook({ giveUpAfterMinutes: 2 });
       isDown = true;
       expect(await tryFor(hook, 60, () => Promise.resolve())).toBeUndefined();

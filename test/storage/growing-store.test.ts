@@ -27,7 +27,7 @@ describe("a store that gets more column families while it is in use", () => {
     await removeDirectory(directory);
   });
 
-  it("keeps the order of the writes that arrive meanwhile, and the numbers of its families", async () => {
+  it("keeps concurrent writes in order, and keeps the ids of its existing column families", async () => {
     await store.write([put(store.nodeFamily, "key", "node")], { sync: "none" });
     const grown = store.grow(4);
     const writes: Promise<void>[] = [];
@@ -41,7 +41,7 @@ describe("a store that gets more column families while it is in use", () => {
     expect(await read(store, familyOf(store, 2))).toBeUndefined();
   });
 
-  it("replays a child's writes from the journal into the child's family", async () => {
+  it("replays journaled writes into the right column families after a crash, including the new ones", async () => {
     await store.grow(4);
     const families = [0, familyOf(store, 2), familyOf(store, 3), store.nodeFamily, store.systemFamily];
     await store.write(
@@ -56,7 +56,7 @@ describe("a store that gets more column families while it is in use", () => {
     expect(found).toEqual(families.map((family) => `in ${family}`));
   });
 
-  it("ends the snapshots that were taken before", async () => {
+  it("invalidates the snapshots that were taken before the column families were added", async () => {
     const snapshot = store.snapshot();
     await store.grow(4);
     await expect(snapshot.get(0, bytes("key"))).rejects.toThrow(SnapshotLostError);

@@ -65,7 +65,7 @@ describe("the in-memory test store, in a simulated power cut", () => {
     expect(after.unsyncedWrites).toBe(0);
   });
 
-  it("with durability set to os, loses ordinary writes but keeps those that demanded a sync", async () => {
+  it("with durability = os (no fsync by default), loses ordinary writes but keeps those that explicitly requested a sync", async () => {
     const store = newStore({ durability: "os" });
     await store.write([put(0, "promise", "1")], { sync: "always" });
     await store.write([put(0, "entry", "1")], { sync: "group" });
@@ -147,7 +147,7 @@ describe("the in-memory test store, simulating a slow or failing disk", () => {
     expect(causes).toEqual([cause]);
   });
 
-  it("delays a read until the test's onRead callback resolves, and returns the value as of then", async () => {
+  it("delays a read until the test's onRead callback resolves, and returns a value written during that delay", async () => {
     const read = gate();
     const store = newStore({ onRead: () => read.promise });
     const value = store.get(0, bytes("k"));

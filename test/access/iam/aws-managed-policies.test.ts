@@ -44,11 +44,14 @@ test.each([
   [`${FULL}withDataPipeline`, DYNAMODB],
   [`${AWS}/service-role/AWSLambdaDynamoDBExecutionRole`, STREAMS],
   [`${AWS}/AWSLambdaInvocation-DynamoDB`, STREAMS],
-])("%s allows its DynamoDB actions, and no IAM or admin action", async (arn, actions) => {
-  expect(await allowedBy(arn)).toEqual(actions);
-});
+])(
+  "the AWS managed policy %s allows its DynamoDB actions, and no IAM or admin action",
+  async (arn, actions) => {
+    expect(await allowedBy(arn)).toEqual(actions);
+  },
+);
 
-test("the read-only policy allows only reads, and not those of stream records", async () => {
+test("the AWS managed read-only policy allows only reads, and does not allow reading stream records", async () => {
   const allowed = await allowedBy(READ_ONLY);
   expect(allowed.filter((action) => !READS.includes(action))).toEqual(["dynamodb:PartiQLSelect"]);
   expect(READS.filter((action) => !allowed.includes(action))).toEqual([
@@ -119,7 +122,7 @@ test("a customer policy is distinct from the AWS managed policy of the same name
   ]);
 });
 
-test("iam:PolicyARN can exclude an AWS managed policy, however its ARN is spelled", async () => {
+test("a user whose iam:PolicyARN condition forbids attaching an AWS managed policy cannot attach it by spelling its ARN differently", async () => {
   const Condition = { ArnNotEquals: { "iam:PolicyARN": FULL } };
   const iam = node.iamAs(await node.createUser("eve", allow("iam:AttachUserPolicy", { Condition })));
   const attach = (PolicyArn: string) => outcome(iam.attachUserPolicy({ UserName: "eve", PolicyArn }));

@@ -96,7 +96,7 @@ describe("access keys", () => {
     expect([stored.includes(AccessKeyId!), stored.includes(SecretAccessKey!)]).toEqual([true, false]);
   });
 
-  test("keep the same principal object when other users change", async () => {
+  test("still resolve to the same cached user object after another user is created", async () => {
     const key = await node.createUser(UserName);
     const found = node.find(key);
     await node.createUser("bob");
@@ -113,7 +113,7 @@ describe("access keys", () => {
     expect(node.find(key)?.secretAccessKey).toBe(key.SecretAccessKey);
   });
 
-  test("are unknown to a node until it gets the cluster secret that wraps them", async () => {
+  test("are not recognized by a node until it gets the cluster secret that they are encrypted with", async () => {
     const behind = new IamNode(node.group);
     node.secrets.replace([NEXT, SECRET]);
     const key = await node.createUser(UserName);
@@ -124,7 +124,7 @@ describe("access keys", () => {
   });
 });
 
-test("the administrator key of every current cluster secret is valid, unless disabled (U2)", () => {
+test("each configured cluster secret yields a valid administrator access key, unless the administrator is disabled (U2)", () => {
   const { secrets } = node;
   const known = (identities: Identities) =>
     [SECRET, NEXT].map(
@@ -145,7 +145,7 @@ test("IAM changes queued behind one that times out are refused, but later change
   expect(await create("b")).toBe(200);
 });
 
-test("a node that is starting asks the client to try again", async () => {
+test("a node that is still starting responds to IAM requests with HTTP 503", async () => {
   const api = new IamApi({
     identities: new Identities({ secrets: node.secrets, hasAdministrator: true }),
     clock: node.clock,

@@ -7,7 +7,7 @@ let node: IamNode;
 
 beforeEach(() => void (node = new IamNode()));
 
-test("every action needs its own permission, and a refusal does not tell what exists", async () => {
+test("every IAM action needs its own permission, and the denial does not reveal whether its target exists", async () => {
   const key = await node.createUser("eve");
   const names = { UserName: "it", GroupName: "it", RoleName: "it", PolicyName: "it", RoleSessionName: "it" };
   const form = {
@@ -43,7 +43,7 @@ test("a user who may manage their own keys cannot touch another user's", async (
   expect(await outcome(iam.deleteAccessKey({ AccessKeyId }))).toBe("404 NoSuchEntity");
 });
 
-test("respelling or changing a name does not bypass a policy", async () => {
+test("a policy on user names cannot be bypassed by changing a name's case or by renaming a user", async () => {
   await node.iam.createUser({ UserName: "boss", Path: "/admins/" });
   const iam = node.iamAs(
     await node.createUser(
@@ -58,7 +58,7 @@ test("respelling or changing a name does not bypass a policy", async () => {
   expect(await outcome(iam.updateUser({ UserName: "eve", NewUserName: "bea" }))).toBe("ok");
 });
 
-test("iam:PolicyARN limits what can be attached", async () => {
+test("a condition on iam:PolicyARN limits which policies a user can attach", async () => {
   await node.createPolicy("read");
   const Condition = { ArnNotEquals: { "iam:PolicyARN": await node.createPolicy("all", allow("*")) } };
   const iam = node.iamAs(await node.createUser("eve", allow("iam:AttachUserPolicy", { Condition })));
@@ -72,7 +72,7 @@ test("iam:PolicyARN limits what can be attached", async () => {
   ]);
 });
 
-test("tagging at creation needs the permission to tag, and conditions can test tags", async () => {
+test("CreateUser with tags needs the iam:TagUser permission, and policy conditions can test request and resource tags", async () => {
   const tagged = (Value: string) => ({ UserName: Value, Tags: [{ Key: "team", Value }] });
   const grant = (action: string, key: string) =>
     node.iam.putUserPolicy({

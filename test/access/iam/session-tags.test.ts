@@ -46,7 +46,7 @@ test("session tags override the role's tags, whatever the case of their keys", a
   expect(tagsOf(session)).toEqual({ tenANT: "acme", plan: "", team: "sales" });
 });
 
-test("tags need sts:TagSession from the trust policy, and a Deny refuses them", async () => {
+test("AssumeRole with session tags needs sts:TagSession in the trust policy, and fails if that action is denied", async () => {
   const request = tagged({ tenant: "acme" });
   await createRole("plain", trust("user/backend"));
   await createRole("account", trust("root", WITH_TAGS));
@@ -64,7 +64,7 @@ test("tags need sts:TagSession from the trust policy, and a Deny refuses them", 
   expect([await outcome(assume("first", request)), await outcome(assume("first"))]).toEqual([DENIED, "ok"]);
 });
 
-test("conditions see the requested tags and the transitive keys", async () => {
+test("a trust policy's conditions can restrict the session tags and transitive tag keys of an AssumeRole request", async () => {
   const Condition = {
     StringEquals: { "aws:RequestTag/tenant": "acme" },
     "ForAllValues:StringEquals": { "aws:TagKeys": ["tenant", "plan"], "sts:TransitiveTagKeys": "tenant" },
@@ -103,7 +103,7 @@ test("the largest session token fits in an 8 KiB header", async () => {
   expect(Credentials!.SessionToken!.length).toBeLessThan(8_000);
 });
 
-test("sessions share operation ids only if their tags are equal (A5)", async () => {
+test("two sessions of a role count as the same caller for deduplicating retries only if their session tags are equal (A5)", async () => {
   const scope = async (tags: Record<string, string>) =>
     scopeOf(node.find(await assume("first", tagged(tags)))!.principal);
   const acme = await scope({ tenant: "acme", plan: "a" });
@@ -111,7 +111,7 @@ test("sessions share operation ids only if their tags are equal (A5)", async () 
   expect(await scope({ tenant: "globex", plan: "a" })).not.toBe(acme);
 });
 
-describe("in a role chain", () => {
+describe("when a session with tags assumes another role", () => {
   let first: Key;
 
   beforeEach(async () => {
@@ -126,12 +126,12 @@ describe("in a role chain", () => {
     expect(tagsOf(await assume("third", {}, second))).toEqual({ tenant: "acme" });
   });
 
-  test("an inherited tag cannot be replaced, and counts toward the limit", async () => {
+  test("AssumeRole is refused if it overrides an inherited tag, or if inherited and new tags together exceed 50", async () => {
     for (const tags of [{ tenant: "globex" }, { TENANT: "globex" }, manyTags(50)])
       expect(await outcome(assume("second", tagged(tags), first))).toBe(INVALID);
   });
 
-  test("inherited tags cannot enter a role that does not accept them", async () => {
+  test("AssumeRole is denied if that role's trust policy does not allow the inherited tags", async () => {
     const Condition = { "ForAllValues:StringEquals": { "aws:TagKeys": "plan" } };
     await createRole("plain", trust("role/first"));
     await createRole("picky", trust("role/first", { ...WITH_TAGS, Condition }));
@@ -143,7 +143,7 @@ describe("in a role chain", () => {
   });
 });
 
-describe("the documented recipe for tenants", () => {
+describe("the documented IAM setup that isolates tenants by session tag", () => {
   const page = readFileSync(new URL("../../../docs/security/tenants.md", import.meta.url), "utf8");
   const [trustPolicy, PolicyDocument] = Array.from(
     page.matchAll(/<<'END'\n([^]+?)\nEND/g),
@@ -194,7 +194,7 @@ describe("the documented recipe for tenants", () => {
     await createTable(database, TableName, "tenant:S id:S", { globalIndexes: ["byId id:S - ALL"] });
   });
 
-  test("a session uses its tenant's items and no others", async () => {
+  test("a session can access its own tenant's items and no others", async () => {
     for (const own of ["acme", "globex"]) {
       const session = await assume("tenant", tagged({ tenant: own }));
       for (const call of callsFor(own === "acme" ? "globex" : "acme").concat(callsFor(`${own}2`)))
@@ -218,7 +218,7 @@ describe("the documented recipe for tenants", () => {
     ]).toEqual(Array(3).fill("AccessDeniedException"));
   });
 
-  test("a session needs exactly the tenant tag, and cannot get another session", async () => {
+  test("AssumeRole needs a tenant tag and no other tag, and a tenant's session cannot switch to another tenant", async () => {
     const acme = await assume("tenant", tagged({ tenant: "acme" }));
     expect(await outcome(assume("tenant", tagged({ tenant: "globex" }), acme))).toBe(DENIED);
     for (const request of [{}, tagged({ tenant: "" }), tagged({ tenant: "acme", admin: "true" })])

@@ -34,18 +34,18 @@ test("temporary credentials have the current permissions of their user, on any n
   expect(node.permissions(session)).toEqual(["Put"]);
 });
 
-test("temporary credentials end with the access key that requested them", async () => {
+test("temporary credentials stop working when the access key that requested them does", async () => {
   const session = await sessionOf(alice);
   await node.iam.updateAccessKey({ UserName: "alice", AccessKeyId: alice.AccessKeyId, Status: "Inactive" });
   expect(node.find(session)).toBeUndefined();
 });
 
-test("the administrator can get temporary credentials too", async () => {
+test("GetSessionToken gives the administrator temporary credentials that also act as the administrator", async () => {
   const session = await sessionOf(ADMINISTRATOR);
   expect(node.find(session)?.principal.kind).toBe("administrator");
 });
 
-test("the administrator's sessions can be revoked on every node, without affecting later ones or users'", async () => {
+test("revoking the administrator's sessions applies on every node, but not to later sessions or those of IAM users", async () => {
   const other = new IamNode(node.group);
   const [before, ofAlice] = [await sessionOf(ADMINISTRATOR), await sessionOf(alice)];
   expect(other.find(before)).toBeDefined();
@@ -88,7 +88,7 @@ test("temporary credentials cannot renew themselves, last longer than 12 hours, 
   expect(await outcome(node.stsAs(alice).getSessionToken({ TokenCode: "123456" }))).toMatch(/^400 /);
 });
 
-test("the audit log gets the id of the new key", async () => {
+test("GetSessionToken records the id of the temporary access key in the audit log", async () => {
   const response = await node.handle({ Action: "GetSessionToken" }, alice);
   expect(response).toMatchObject({ isChange: true, service: "sts" });
   expect(response.auditParameters).toEqual({ accessKeyId: expect.stringMatching(/^ASIA/) as string });

@@ -31,7 +31,7 @@ beforeEach(async () => {
   await createRole();
 });
 
-test("a session is valid on another node, and nothing is stored (U4)", async () => {
+test("a role session is valid on another node, although the cluster stores nothing about it (U4)", async () => {
   const { version } = node.group;
   const session = await assume({ DurationSeconds: 900 });
   const expiresAtMs = node.clock.nowMs + 900_000;
@@ -94,7 +94,7 @@ test.each<[Partial<AssumeRoleRequest>, string]>([
   [{ Policy: "" }, "ValidationError"],
   [{ Policy: "{}" }, "MalformedPolicyDocument"],
   [{ PolicyArns: [{ arn: `${ARN}:policy/none` }] }, "MalformedPolicyDocument"],
-])("AssumeRole refuses a request with the parameters %j", async (request, code) => {
+])("AssumeRole refuses invalid or unsupported parameters: %j", async (request, code) => {
   expect(await outcome(assume(request))).toBe(`400 ${code}`);
 });
 
@@ -114,7 +114,7 @@ test("recreating a deleted role does not revive its sessions", async () => {
   expect(node.find(session)).toBeUndefined();
 });
 
-test("a session ends when the secret that sealed it is dropped", async () => {
+test("a session becomes invalid when the cluster secret that encrypted its token is removed", async () => {
   const session = await assume();
   const next = new ClusterSecret();
   node.secrets.replace([next, SECRET]);
@@ -123,7 +123,7 @@ test("a session ends when the secret that sealed it is dropped", async () => {
   expect(node.find(session)).toBeUndefined();
 });
 
-test("a node with a fast clock dates sessions by the majority's time, and issues none until it knows it", async () => {
+test("AssumeRole dates a session by the cluster's time even if the node's clock is ahead, and returns 503 if that time is unknown", async () => {
   const issuedAtMs = node.clock.nowMs + 1_000;
   node.leadMs = 72_000_000;
   node.clock.nowMs += node.leadMs;

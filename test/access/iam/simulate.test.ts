@@ -50,7 +50,7 @@ test.each([
   },
 );
 
-test("a simulation accepts a role, a resource policy, or a policy that is not stored", async () => {
+test("an IAM policy simulation works for a role, and applies the resource policy or extra policies passed in the request", async () => {
   await node.iam.createRole({ RoleName: "app", AssumeRolePolicyDocument: trust("root") });
   const ResourcePolicy = allow("dynamodb:GetItem", {
     Resource: TABLE,
@@ -66,7 +66,7 @@ test("a simulation accepts a role, a resource policy, or a policy that is not st
   ).toMatchObject([{ EvalResourceName: "*", EvalDecision: "allowed" }, { EvalDecision: "implicitDeny" }]);
 });
 
-test("what cannot be simulated is refused, not ignored", async () => {
+test("a policy simulation with an unknown user, or with invalid or unsupported parameters, is refused", async () => {
   await node.createUser("ada");
   expect(await outcome(decisions("user/bob"))).toBe("404 NoSuchEntity");
   expect(await outcome(decisions("user/ada", context("aws:username", "bob")))).toBe("400 ValidationError");
@@ -77,7 +77,7 @@ test("what cannot be simulated is refused, not ignored", async () => {
   );
 });
 
-test("long policies are evaluated only a few times in one request, so that it cannot stall the node", async () => {
+test("simulating a very long policy for many actions is refused, so that one request cannot stall the node", async () => {
   await node.createUser("ada");
   const PolicyInputList = [allow(Array<string>(10_000).fill("a:*a?b*"))];
   const ActionNames = Array<string>(10).fill("dynamodb:GetItem");

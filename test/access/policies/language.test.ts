@@ -94,13 +94,13 @@ describe("IAM policy conditions", () => {
     },
   );
 
-  it("fail closed on a multivalued key without a set operator", () => {
+  it("deny access if they test a multivalued key without ForAllValues or ForAnyValue", () => {
     const condition = { StringEquals: { "x:key": "a" } };
     expect(may(alice([allow("*", "*", condition)]), valued(["a", "b"]))).toBe(false);
     expect(may(alice([ALL, deny("*", "*", condition)]), valued(["a", "b"]))).toBe(false);
   });
 
-  it("support the global condition keys, and must all be true", () => {
+  it("can test global keys such as aws:SourceIp, and allow a request only if all of them hold", () => {
     const caller = alice([
       allow("*", "*", {
         IpAddress: { "aws:SourceIp": "10.1.2.3" },
@@ -113,7 +113,7 @@ describe("IAM policy conditions", () => {
     expect(may({ ...caller, isSecureTransport: false })).toBe(false);
   });
 
-  it("substitute variables literally, per request, and only in the current policy language version", () => {
+  it("expand policy variables for each request, never as wildcards, and not at all in a policy without a Version", () => {
     const statement = allow("*", "${x:key}");
     const caller = alice([statement]);
     expect(["*", "T", "?", "T"].map((one) => may(caller, valued(one)))).toEqual([false, true, false, true]);
@@ -152,7 +152,7 @@ describe("IAM policy decisions", () => {
     expect(["AIDA1", "AROA1"].map((arn) => may(caller, except(arn)))).toEqual([true, false]);
   });
 
-  it("accept a resource policy's grant to the caller, but not a grant to the account root alone", () => {
+  it("allow a request if the resource policy names the caller, but not if it names only the account root", () => {
     const caller = alice([]);
     expect(["AIDA1", ROOT, "*", "AROA1"].map((arn) => may(caller, naming(arn)))).toEqual([
       true,
@@ -180,7 +180,7 @@ describe("IAM policy decisions", () => {
     expect(outcomes(alice([{ Effect: "Allow", Action: "*", Resource: "*" }]))).toEqual([true, true, false]);
   });
 
-  it("stay correct when the caches overflow", () => {
+  it("stay correct after enough distinct long ARNs to overflow the evaluator's caches", () => {
     const caller = alice([allow("*", "*0")]);
     for (let i = 0; i < 600; i++) {
       const name = String(i).padStart(10_000, "x");

@@ -30,7 +30,7 @@ describe("the check for policy ARNs that can never match", () => {
     ["arn:aws:dynamodb:us-east-1:${aws:PrincipalAccount}:table/${aws:username}", `${TABLES}\${aws:username}`],
     ["arn:aws:iam::111111111111:role/admin", `${IAM}role/admin`],
     ["arn:aws:iam:eu-west-1:123456789012:role/admin", `${IAM}role/admin`],
-  ])("refuses the resource %s and suggests a correction", (arn, correction) => {
+  ])("refuses such an ARN as a Resource, and suggests a correction: %s", (arn, correction) => {
     expect(advice({ Resource: ["*", arn] })).toBe(correction);
     expect(advice({ NotResource: arn })).toBe(correction);
     expect(advice({ Resource: correction })).toBeUndefined();
@@ -52,7 +52,7 @@ describe("the check for policy ARNs that can never match", () => {
     ["arn:aws:iam::111111111111:root", `${IAM}root`],
     ["arn:aws-cn:iam::123456789012:user/a", `${IAM}user/a`],
     ["arn:aws:sts::111111111111:assumed-role/a/b", "arn:aws:sts::123456789012:assumed-role/a/b"],
-  ])("refuses the principal %s", (AWS, correction) => {
+  ])("refuses such an ARN as a Principal: %s", (AWS, correction) => {
     expect(advice({ Resource: "*", Principal: { AWS } })).toBe(correction);
     expect(advice({ Resource: "*", NotPrincipal: { AWS } })).toBe(correction);
     expect(advice({ Resource: "*", Principal: { AWS: correction } })).toBeUndefined();

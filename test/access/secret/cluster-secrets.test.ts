@@ -32,7 +32,7 @@ describe("cluster secrets", () => {
     expect(() => parseSecrets(text)).toThrow(new SyntaxError(message));
   });
 
-  it("can come from a command, whose text never appears in errors", async () => {
+  it("can be read from a shell command's output, and if the command fails, the error does not quote it", async () => {
     const clusterSecretCommand = `echo ${OLD.toLine()}`;
     expect(await readSecrets({ clusterSecretCommand })).toMatchObject([{ fingerprint: OLD.fingerprint }]);
     await expect(readSecrets({ clusterSecretCommand: `${clusterSecretCommand} exit 3` })).rejects.toThrow(

@@ -12,7 +12,7 @@ import { certificatesOf, DAY_MS, temporaryFile } from "../../node/tls/fixture.js
 const secrets = new ClusterSecrets([new ClusterSecret()]);
 
 it.each(["sslserver", "sslclient"])(
-  "a certificate passes OpenSSL's strict checks as %s, even on a clock that is hours behind",
+  "a node's TLS certificate passes OpenSSL's strict verification for the purpose %s, even on a clock that is hours behind",
   needs("openssl"),
   (purpose) => {
     const input = certificatesOf("a", secrets).current.pem.cert;

@@ -21,7 +21,7 @@ async function connect(onRequest: (socket: Socket) => void): Promise<HttpConnect
 
 const ask = Buffer.from("ask");
 
-test("reassembles fragmented responses that follow each other on one connection", async () => {
+test("the load generator's HTTP client reassembles consecutive responses that arrive in fragments", async () => {
   const connection = await connect((socket) => {
     const pieces = ["HTTP/1.1 400 Bad Re", "quest\r\nContent-Length: 4\r", "\n\r\nab", "cd"];
     for (const [i, piece] of pieces.entries()) setTimeout(() => socket.write(piece), i * 5);
@@ -32,13 +32,13 @@ test("reassembles fragmented responses that follow each other on one connection"
   }
 });
 
-test("a response without a length fails, and so does every later request", async () => {
+test("the load generator's HTTP client fails a request whose response lacks Content-Length, and all later ones on that connection", async () => {
   const connection = await connect((socket) => socket.write("HTTP/1.1 200 OK\r\n\r\n"));
   await expect(connection.exchange(ask)).rejects.toThrow("Content-Length");
   await expect(connection.exchange(ask)).rejects.toThrow("Content-Length");
 });
 
-test("a closed connection fails the pending request", async () => {
+test("the load generator's HTTP client fails the pending request when the connection closes", async () => {
   const connection = await connect((socket) => socket.destroy());
   await expect(connection.exchange(ask)).rejects.toThrow();
 });

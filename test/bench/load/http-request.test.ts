@@ -17,7 +17,7 @@ function read(bytes: Buffer) {
   };
 }
 
-test("each request is unique, so that a repeated write is not mistaken for a retry", () => {
+test("each benchmark request gets a new invocation id, so that a repeated write is not mistaken for a retry", () => {
   const request = new HttpRequest("localhost:1", "GetItem", { TableName: "t" });
   const idOfNext = () => read(request.next()).headers.get("amz-sdk-invocation-id");
   const first = idOfNext();
@@ -26,19 +26,19 @@ test("each request is unique, so that a repeated write is not mistaken for a ret
   expect(second).not.toBe(first);
 });
 
-test("setting the revision of a prepared request changes nothing else in it", () => {
+test("the load generator can change the item's version attribute in an already encoded PutItem request, leaving the rest intact", () => {
   const request = new HttpRequest("localhost:1", "PutItem", { Item: toWireItem(itemOf(7, FIRST_REVISION)) });
   const { headers, body, bodyBytes } = read(request.next(FIRST_REVISION + 12));
   expect(body.Item).toEqual(toWireItem(itemOf(7, FIRST_REVISION + 12)));
   expect(headers.get("content-length")).toBe(String(bodyBytes));
 });
 
-test("setting a revision throws if the request has no revision field", () => {
+test("the load generator throws if asked to change the version attribute in an encoded request that has none", () => {
   const request = new HttpRequest("localhost:1", "GetItem", { TableName: "t" });
   expect(() => request.next(FIRST_REVISION)).toThrow(RangeError);
 });
 
-test("a prepared request can be aimed at any other item", () => {
+test("the load generator can reuse an already encoded PutItem request to write a different item", () => {
   const request = new HttpRequest("localhost:1", "PutItem", { Item: toWireItem(itemOf(0, FIRST_REVISION)) });
   for (const item of [49_999_999, 1_234, 0])
     expect(read(request.setItem(item).next()).body.Item).toEqual(toWireItem(itemOf(item, FIRST_REVISION)));

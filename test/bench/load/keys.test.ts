@@ -13,18 +13,18 @@ function counts(distribution: Distribution): number[] {
   return found;
 }
 
-test("zipfian keys follow the power law down to the rarest one", () => {
+test("with the zipfian distribution, the load generator picks every key, even the rarest, as often as Zipf's law predicts", () => {
   const byRank = counts("zipfian").sort((a, b) => b - a);
   expect(byRank).toHaveLength(KEYS);
   byRank.forEach((count, rank) => expect(Math.abs(count - byRank[0]! / (rank + 1) ** 0.99)).toBeLessThan(2));
 });
 
-test("popular keys are not neighbors", () => {
+test("the two most popular keys of the zipfian distribution are not close together in key order", () => {
   const found = counts("zipfian");
   const [first, second] = found.toSorted((a, b) => b - a).map((count) => found.indexOf(count));
   expect(Math.abs(first! - second!)).toBeGreaterThan(10);
 });
 
-test("uniform keys are all chosen equally often", () => {
+test("with the uniform distribution, the load generator picks all keys equally often", () => {
   expect(new Set(counts("uniform"))).toEqual(new Set([DRAWS / KEYS]));
 });

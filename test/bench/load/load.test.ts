@@ -8,7 +8,7 @@ function session(perform: Session["perform"]): Session {
 /** Yields to the event loop so that time passes during a run. */
 const respond = () => new Promise<void>((resolve) => setImmediate(resolve));
 
-test("every worker sends requests, and all operations are counted and timed", async () => {
+test("the load generator sends requests from every worker, counts them all and reports latency percentiles", async () => {
   const turns = [0, 0, 0];
   const result = await runLoad(
     session(async (worker) => {
@@ -26,7 +26,7 @@ test("every worker sends requests, and all operations are counted and timed", as
   expect(p50).toBeGreaterThan(0);
 });
 
-test("a run in which every request fails ends early and reports the first error", async () => {
+test("the load generator stops early and reports the first error if every request fails", async () => {
   let calls = 0;
   const result = await runLoad(
     session(() => Promise.reject(new Error(`wrong ${++calls}`))),

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Revisions } from "../../../bench/load/revisions.js";
 
-test("a sample expects an item's last acknowledged revision", () => {
+test("the benchmark's spot check of written items expects each item's last acknowledged version", () => {
   const revisions = new Revisions();
   revisions.begin(4);
   revisions.acknowledge(4);
@@ -10,7 +10,7 @@ test("a sample expects an item's last acknowledged revision", () => {
   expect(revisions.sample(10)).toEqual([{ item: 4, revision: last }]);
 });
 
-test("a sample leaves out an item whose last write got no response", () => {
+test("the benchmark's spot check of written items skips an item whose last write got no response", () => {
   const revisions = new Revisions();
   revisions.begin(4);
   revisions.acknowledge(4);
@@ -18,7 +18,7 @@ test("a sample leaves out an item whose last write got no response", () => {
   expect(revisions.sample(10)).toEqual([]);
 });
 
-test("a sample leaves out an item whose last two writes overlapped", () => {
+test("the benchmark's spot check of written items skips an item whose last two writes overlapped", () => {
   const revisions = new Revisions();
   revisions.begin(4);
   revisions.begin(4);
@@ -27,7 +27,7 @@ test("a sample leaves out an item whose last two writes overlapped", () => {
   expect(revisions.sample(10)).toEqual([]);
 });
 
-test("a sample is spread over all items that were written", () => {
+test("the benchmark's spot check picks items evenly from all that were written", () => {
   const revisions = new Revisions();
   for (let item = 0; item < 100; item++) {
     revisions.begin(item);

@@ -21,7 +21,7 @@ async function run(pace: { workers: number; rate?: number }, responseMs: number,
   return { sentMs, workers, ...(await result) };
 }
 
-test("a fixed rate is spread evenly over time and connections", async () => {
+test("the load generator spreads a fixed request rate evenly over time and connections", async () => {
   expect(await run({ workers: 3, rate: 500 }, 3)).toMatchObject({
     sentMs: [2, 4, 6, 8, 10],
     workers: [0, 1, 2, 0, 1],
@@ -29,14 +29,14 @@ test("a fixed rate is spread evenly over time and connections", async () => {
   });
 });
 
-test("a slow server gets every request, and waiting for a connection counts as latency", async () => {
+test("at a fixed request rate, a slow server still gets every request, and waiting for a connection counts as latency", async () => {
   expect((await run({ workers: 1, rate: 500 }, 5)).latenciesMs).toEqual([5, 8, 11, 14, 17]);
 });
 
-test("without a rate, a worker sends its next request when the response arrives", async () => {
+test("without a fixed request rate, a worker sends its next request when the response arrives", async () => {
   expect((await run({ workers: 2 }, 4)).sentMs).toEqual([0, 0, 4, 4, 8, 8]);
 });
 
-test("an aborted run ends early", async () => {
+test("the load generator stops sending requests when its run is aborted", async () => {
   expect((await run({ workers: 3, rate: 500 }, 1, AbortSignal.abort())).operations).toBeLessThan(3);
 });

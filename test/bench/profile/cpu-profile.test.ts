@@ -29,7 +29,7 @@ function timesOf(interval: { fromMicroseconds: number; toMicroseconds: number })
   );
 }
 
-test("a function's self time runs until the next sample; its total time adds its callees and counts recursion once", () => {
+test("the CPU profile report computes each function's time with and without its callees, and counts recursive calls only once", () => {
   expect(timesOf({ fromMicroseconds: 0, toMicroseconds: 2_000 })).toEqual({
     root: [0, 100],
     work: [10 + 30, 100],
@@ -37,7 +37,7 @@ test("a function's self time runs until the next sample; its total time adds its
   });
 });
 
-test("only samples within the interval count", () => {
+test("function times from a CPU profile count only the samples within the requested time range", () => {
   expect(timesOf({ fromMicroseconds: 1_015, toMicroseconds: 1_050 })).toEqual({
     root: [0, 50],
     work: [30, 50],

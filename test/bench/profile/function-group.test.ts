@@ -18,7 +18,7 @@ test.each([
   expect(groupOf({ functionName, url, lineNumber: 0, columnNumber: 0 }, ROOT)).toBe(group);
 });
 
-test("a thread's name may hold spaces and parentheses", () => {
+test("a thread's name and CPU time are parsed from /proc even if the name contains spaces and parentheses", () => {
   const stat = "12 (v8: (worker) 1) S 1 1 1 0 -1 4194560 5 0 0 0 30 12 0 0 20 0 11 0 100 0 0";
   expect(readStat(stat)).toEqual({ name: "v8: (worker) 1", microseconds: 420_000 });
 });

@@ -7,7 +7,7 @@ const fault = (fromMs: number, isSurvivable: boolean): InjectedFault => ({
   ...{ fromMs, heldUntilMs: fromMs + 10_000, readyAtMs: fromMs + 12_000 },
 });
 
-test("recovery time counts from the start of a fault that leaves a majority, and otherwise from when it heals", () => {
+test("the chaos test measures write recovery time from a fault's start if a quorum survives the fault, and otherwise from its end", () => {
   const slowWrites = [
     { calledMs: 90_000, doneMs: 99_000 },
     { calledMs: 99_500, doneMs: 101_500 },
@@ -20,14 +20,14 @@ test("recovery time counts from the start of a fault that leaves a majority, and
   expect(second).toMatchObject({ number: 2, waitedMs: 3_000 });
 });
 
-test("a fault that slowed no write has a wait of zero", () => {
+test("the chaos test reports a write recovery time of zero for a fault that slowed no write", () => {
   const faults = [fault(100_000, true)];
   expect(recoveriesOf({ faults, topologySteps: [], load: { slowWrites: [] }, toMs: 300_000 })).toMatchObject([
     { waitedMs: 0 },
   ]);
 });
 
-test("the report gives each kind of fault its worst times, and lists the topology changes that overlapped it", () => {
+test("the chaos test's report shows, per kind of fault, the longest recovery times and the membership changes running at the time", () => {
   const faults = [100_000, 200_000, 300_000].map((fromMs) => fault(fromMs, true));
   const steps = [
     ["join", 90_000, 101_000],

@@ -71,7 +71,7 @@ it("autoscaling removes a pod above the maximum count at once, without the usual
   expect(cluster.steps).toEqual(["decommission covey-3"]);
 });
 
-it("autoscaling adds a pod when disks fill up, and removes it once the disk usage target is set to 100 %", async () => {
+it("autoscaling adds a pod when disk usage exceeds its target, and removes the pod once that target is raised to 100 %", async () => {
   const cluster = await autoscaled(3);
   cluster.disk = 0.75;
   await cluster.runUntil(() => cluster.members.size === 4);

@@ -6,14 +6,14 @@ import { BAD_REVISIONS, MINUTE_MS, ModelCluster, POLL_MS } from "./model-cluster
 const HOUR_MS = 60 * MINUTE_MS;
 const REPLACING = { "covey/replace-after": "30m" };
 
-describe("scaling the number of pods", () => {
+describe("the Kubernetes controller, when it scales the number of pods,", () => {
   it("first starts the three pods that bootstrap the cluster, and then the rest", async () => {
     const cluster = new ModelCluster({ "covey/pods": "5" });
     await cluster.settle();
     expect([cluster.steps, cluster.members.size]).toEqual([["scale to 3", "scale to 5"], 5]);
   });
 
-  it("goes from five to three, although the controller restarts before every poll", async () => {
+  it("decommissions pods one at a time from five to three, even if the controller itself keeps restarting", async () => {
     const cluster = await ModelCluster.of(5);
     cluster.annotations["covey/pods"] = "3";
     await cluster.runUntil(() => {
@@ -28,7 +28,7 @@ describe("scaling the number of pods", () => {
     ]);
   });
 
-  it("restarts a pod with an empty volume if the count is raised again while it is being decommissioned", async () => {
+  it("restarts a pod with an empty volume if the pod count is raised again while it is being decommissioned", async () => {
     const cluster = await ModelCluster.of(4);
     cluster.annotations["covey/pods"] = "3";
     await cluster.run(POLL_MS);
@@ -37,7 +37,7 @@ describe("scaling the number of pods", () => {
     expect(cluster.steps).toEqual(["decommission covey-3", "delete data-covey-3", "restart covey-3"]);
   });
 
-  it("grows again after removing a pod that was down", async () => {
+  it("can scale up again after a scale-down removed a pod that had crashed", async () => {
     const cluster = await ModelCluster.of(4);
     cluster.crash(3, HOUR_MS);
     for (const pods of [3, 4]) {
@@ -84,18 +84,21 @@ describe("scaling the number of pods", () => {
     ["covey-1 is unhealthy: dead", (cluster) => cluster.crash(1, 2 * HOUR_MS)],
     ["a disk would be 93 % full", (cluster) => (cluster.disk = 0.7)],
     ["the replication factor is 4", (cluster) => (cluster.replicationFactor = 4)],
-  ])("removes no pod while %s, and reports that in an Event", async (reason, arrange) => {
-    const cluster = await ModelCluster.of(4);
-    cluster.annotations["covey/pods"] = "3";
-    arrange(cluster);
-    cluster.events.length = 0;
-    await cluster.run(HOUR_MS);
-    expect(cluster.steps).toEqual([]);
-    expect(cluster.events).toEqual(Array(6).fill(expect.stringContaining(reason)));
-  });
+  ])(
+    "removes no pod while a scale-down is unsafe or not allowed, and gives the reason in a Kubernetes Event: %s",
+    async (reason, arrange) => {
+      const cluster = await ModelCluster.of(4);
+      cluster.annotations["covey/pods"] = "3";
+      arrange(cluster);
+      cluster.events.length = 0;
+      await cluster.run(HOUR_MS);
+      expect(cluster.steps).toEqual([]);
+      expect(cluster.events).toEqual(Array(6).fill(expect.stringContaining(reason)));
+    },
+  );
 });
 
-describe("a rolling restart", () => {
+describe("a rolling restart by the Kubernetes controller", () => {
   it("waits while another node is down or catching up", async () => {
     const cluster = await ModelCluster.of(3);
     cluster.revision = "2";
@@ -167,7 +170,7 @@ describe("a pod whose PersistentVolumeClaim was deleted by mistake", () => {
     },
   );
 
-  it("is not restarted for a template change while it and a second such pod are both crashing", async () => {
+  it("is not restarted for a pod template change while it is crashing along with another pod whose claim was deleted", async () => {
     const cluster = await ModelCluster.of(3);
     for (const ordinal of [0, 1]) {
       cluster.claims.get(ordinal)!.isDeleting = true;
@@ -211,14 +214,17 @@ describe("a pod on a dead machine", () => {
     ["partitions have no majority", (cluster) => cluster.killMachine(2)],
     ["covey/expect is 1", (cluster) => (cluster.annotations["covey/expect"] = "1")],
     ["covey-0 is catching up", (cluster) => cluster.behind.add(0)],
-  ])("is not replaced while %s", async (reason, arrange) => {
-    const cluster = await ModelCluster.of(5, REPLACING);
-    cluster.killMachine(1);
-    arrange(cluster);
-    await cluster.run(3 * HOUR_MS);
-    expect(cluster.steps).toEqual([]);
-    expect(cluster.events).toContainEqual(expect.stringContaining(reason));
-  });
+  ])(
+    "is not replaced while replacement is disabled or unsafe, and a Kubernetes Event gives the reason: %s",
+    async (reason, arrange) => {
+      const cluster = await ModelCluster.of(5, REPLACING);
+      cluster.killMachine(1);
+      arrange(cluster);
+      await cluster.run(3 * HOUR_MS);
+      expect(cluster.steps).toEqual([]);
+      expect(cluster.events).toContainEqual(expect.stringContaining(reason));
+    },
+  );
 });
 
 it("the Kubernetes controller takes no unsafe step under random faults, and converges when they end", async () => {

@@ -42,7 +42,7 @@ it("a new controller pod keeps the previous pod's access key, and revokes older 
   expect(keys.map((key) => node.find(key) !== undefined)).toEqual([false, true, true]);
 });
 
-it("restoring IAM users from another cluster does not conflict on the controller's user, which both have", async () => {
+it("restoring IAM users from another cluster reports no conflict for the Kubernetes controller's user, which exists in both", async () => {
   await keyOf("a");
   const lost = await node.identities.catalog.read();
   node = new IamNode();

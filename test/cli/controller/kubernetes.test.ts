@@ -22,7 +22,7 @@ function workloadOf(pods: object[], claims: object[] = [], observedGeneration = 
   return new Workload({ ask: (_method, path) => Promise.resolve(objects[path]) }, "shop", "db");
 }
 
-it("distinguishes a pod on a dead machine from one that fails or cannot be scheduled", async () => {
+it("the Kubernetes controller distinguishes a pod on a dead machine from one that fails or cannot be scheduled", async () => {
   const running = [{ state: { running: {} } }];
   const conditions = (Ready: string, ContainersReady: string): object[] =>
     Object.entries({ Ready, ContainersReady }).map(([type, status]) => ({ type, status }));
@@ -48,7 +48,7 @@ it("distinguishes a pod on a dead machine from one that fails or cannot be sched
   expect(view.readyHosts).toEqual(["10.0.0.1"]);
 });
 
-it("the controller ignores other workloads' volume claims, and the revision in a stale StatefulSet status", async () => {
+it("the controller ignores volume claims of other applications, and does not trust the revision in an outdated StatefulSet status", async () => {
   const claims = ["data-db-1", "data-db-2-0", "backups"].map((name) => ({
     metadata: metadata(name),
     status: {},

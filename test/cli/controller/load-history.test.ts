@@ -16,15 +16,16 @@ it.each<[string, Partial<NodeUsage>, number | undefined]>([
   ["all of it when requests are throttled", { uptimeMs: 11_000, requests: 100, requestsThrottled: 2 }, 1],
   ["little when one in a thousand is", { uptimeMs: 11_000, requests: 1_000, requestsThrottled: 1 }, 0],
   ["nothing known after a restart", { uptimeMs: 500, cpuMs: 400 }, undefined],
-])("the autoscaler's measure of a node's CPU load is %s", (_what, after, share) =>
-  expect(cpuShareOf(IDLE, { ...IDLE, ...after })).toBe(share),
+])(
+  "the autoscaler derives a node's load from its CPU time and throttled requests between two samples: %s",
+  (_what, after, share) => expect(cpuShareOf(IDLE, { ...IDLE, ...after })).toBe(share),
 );
 
-it("the CPU load calculation notices a restart even if the new uptime is longer than the old", () => {
+it("the autoscaler computes no CPU load from two samples if the node restarted between them, even if its uptime is now higher", () => {
   expect(cpuShareOf({ ...IDLE, cpuMs: 900 }, { ...IDLE, uptimeMs: 2_000, cpuMs: 800 })).toBeUndefined();
 });
 
-it("the load history reports an average only after the scale-up window, and a peak after the scale-down one", () => {
+it("the autoscaler uses average CPU load only once it has sampled for the whole scale-up delay, and peak load for the whole scale-down delay", () => {
   const history = new LoadHistory({ upAfterMs: 30, downAfterMs: 100 });
   const add = (atMs: number, cpu: number, members = "a,b"): void =>
     history.add({ atMs, cpu, disk: 0.2 }, members);
@@ -41,7 +42,7 @@ it("the load history reports an average only after the scale-up window, and a pe
   expect(history.load().cpu).toBeUndefined();
 });
 
-it("the load history discards its earlier samples after a long gap between samples", () => {
+it("the autoscaler discards its earlier load samples after a long time without samples", () => {
   const history = new LoadHistory({ upAfterMs: 30, downAfterMs: 100 });
   for (let atMs = 0; atMs <= 100; atMs += 10) history.add({ atMs, cpu: 0.5, disk: 0 }, "a");
   history.add({ atMs: 200, cpu: 0.5, disk: 0 }, "a");

@@ -79,7 +79,7 @@ it("the controller counts a node as lagging if it lacks what others had committe
   expect(await behindAt(30, 29, 15)).toEqual([false, false, true]);
 });
 
-it("the controller sees a running split, and wants none before the upgrade is finished", async () => {
+it("the controller detects a running partition split, and ignores the need for a split while the cluster's version is too old for one", async () => {
   const clusterWith = async (view: NonNullable<StandInTopology["view"]>) => {
     await setAll({ ...topology(7, 3), view });
     return ((await observer().observe(SET)) as Observation).cluster;

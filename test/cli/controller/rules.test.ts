@@ -64,7 +64,7 @@ it.each([
   ["wait", "pod has unbound immediate PersistentVolumeClaims"],
   ["wait", "4 Insufficient cpu"],
 ])(
-  "for a dead member's unschedulable pod, the controller's action is %s if the scheduler says: %s",
+  "the controller deletes a dead, unschedulable pod's volume claim only if the volume's node affinity blocks scheduling (%s for: %s)",
   (kind, detail) => {
     const last = {
       pod: { phase: "unschedulable", detail },
@@ -89,15 +89,18 @@ it.each<[Decision["kind"], string, LastPod]>([
   ["evict", "4", { member: {}, pod: { revision: "old" } }],
   ["rebalance", "4", { member: { state: "joining", partitions: 0 } }],
   ["rest", "4", { member: {} }],
-])("the controller waits for the end of a split before it decides on %s", (kind, pods, last) => {
-  expect(decideFor({ "covey/pods": pods }, last).kind).toBe(kind);
-  expect(decideFor({ "covey/pods": pods }, last, { isSplitting: true })).toEqual({
-    kind: "wait",
-    reason: expect.stringContaining("partitions are splitting") as string,
-  });
-});
+])(
+  "the controller waits for a running partition split to finish before it takes any other action (%s)",
+  (kind, pods, last) => {
+    expect(decideFor({ "covey/pods": pods }, last).kind).toBe(kind);
+    expect(decideFor({ "covey/pods": pods }, last, { isSplitting: true })).toEqual({
+      kind: "wait",
+      reason: expect.stringContaining("partitions are splitting") as string,
+    });
+  },
+);
 
-it("the controller splits only if it is told to, the cluster needs it, and nothing else is to be done", () => {
+it("the controller splits partitions only if splitting is enabled, the cluster has too few, and no other work is pending", () => {
   const told = { "covey/pods": "4", "covey/split": "true" };
   const needsSplit = true;
   expect(decideFor(told, { member: {} }, { needsSplit }).kind).toBe("split");

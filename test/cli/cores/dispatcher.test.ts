@@ -24,7 +24,7 @@ class FakeNode implements Receiver {
   }
 }
 
-it("a machine's shared port hands connections to its ready nodes in turn, and to others only if none is ready", async () => {
+it("the port shared by a machine's nodes distributes connections round-robin to ready nodes, and to unready ones only if none is ready", async () => {
   const nodes = [new FakeNode("a"), new FakeNode("b"), new FakeNode("c")] as const;
   const [a, b, c] = nodes;
   const dispatcher = new Dispatcher(() => nodes);

@@ -68,9 +68,12 @@ it.each([
   [{ adminPort: "65534" }, "65536, which is above 65535"],
   [{ gossipPort: "0" }, "need a gossipPort other than 0"],
   [{ name: "n".repeat(60) }, "is too long"],
-])("running four nodes on one machine is refused with the settings %j", (flags, message) => {
-  expect(() => plan(4, flags)).toThrow(message);
-});
+])(
+  "running four nodes on one machine is refused if a node would get too little memory, an invalid port or too long a name: %j",
+  (flags, message) => {
+    expect(() => plan(4, flags)).toThrow(message);
+  },
+);
 
 it.each([
   [16, 64, {}, 16],
@@ -81,7 +84,7 @@ it.each([
   [16, 64, { memoryBytesMax: "512MiB" }, 3],
   [192, 768, {}, 48],
 ])(
-  "with cores = auto, a machine with %d cores, %d GiB and the settings %j runs %d nodes",
+  "cores = auto derives the number of nodes from the machine's cores and memory (%d cores, %d GiB, settings %j: %d nodes)",
   (cores, gib, flags, nodes) => {
     expect(machineConfig(sources(flags), "auto", { cores, memoryBytes: gib * 2 ** 30 }).cores).toBe(nodes);
   },

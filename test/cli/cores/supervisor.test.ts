@@ -90,7 +90,7 @@ it.each([
   ["exit", "store-fenced"],
   ["wait", undefined],
 ] as const)(
-  "the supervisor stops a remaining node only if that can alert an operator (whenRemoved = %s)",
+  "if the cluster bans one of a machine's two nodes, their supervisor exits with an error unless set to wait (whenRemoved = %s)",
   async (whenRemoved, expected) => {
     const machine = await startMachine(whenRemoved);
     await machine.ends(2, "store-fenced");

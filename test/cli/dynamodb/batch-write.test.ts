@@ -79,7 +79,7 @@ it("with parallel batches, each key ends up with its last valid write, whichever
   await fc.assert(property, { numRuns: 30 });
 });
 
-it("treats keys that differ only in lone surrogates as one key, as the server does", async () => {
+it("the CLI's batch writer separates keys that differ only in unpaired UTF-16 surrogates, which the server would see as duplicates", async () => {
   const sizes: number[] = [];
   const api = apiOf({
     BatchWriteItem: ({ RequestItems }) => {
@@ -93,7 +93,7 @@ it("treats keys that differ only in lone surrogates as one key, as the server do
   expect(sizes).toEqual([1, 1]);
 });
 
-it("does not report progress past a failed batch, even if later batches succeeded", async () => {
+it("the CLI's batch writer reports as done only the items before a failed batch, even if later batches succeeded", async () => {
   const failure = new ApiError("InternalServerError", "unknown", { status: 500 });
   const api = apiOf({
     BatchWriteItem: async ({ RequestItems }) => {

@@ -60,7 +60,7 @@ async function follow(api: ReturnType<typeof apiOf>, options: FollowOptions): Pr
 
 const EXPIRED = new ApiError("ExpiredIteratorException", "expired", { status: 400 });
 
-it("reads a parent shard to its end before its child, and returns when the stream is disabled", async () => {
+it("the CLI's stream reader reads a parent shard to its end before its child, and returns when the stream is disabled", async () => {
   const shards = [
     { id: "child", parent: "parent", records: ["3"], isClosed: true },
     { id: "parent", parent: "trimmed", records: ["1", "2"], isClosed: true },
@@ -73,7 +73,7 @@ it.each([
   ["an iterator expires before the first record", [EXPIRED]],
   ["an iterator expires after a record", [undefined, EXPIRED]],
 ])(
-  "following a stream yields each new record once, across a shard rollover, if %s",
+  "the CLI's stream reader returns each new record exactly once when a shard closes and its child takes over (%s)",
   async (_when, failures) => {
     const open: Shard = { id: "open", parent: "closed", records: ["old2"] };
     const shards = [{ id: "closed", records: ["old1"], isClosed: true }, open];

@@ -24,7 +24,7 @@ function read(
   ]);
 }
 
-it("tells plain JSON, DynamoDB JSON and AWS's export lines apart by their keys", () => {
+it("an import detects for each line whether it is plain JSON, DynamoDB JSON or AWS's export format", () => {
   const input = `\ufeff{"id": ${DIGITS}, "m": {"S": "x"}}\r\n\n{"id": {"N": "1"}}\n{"Item": {"id": {"N": "1"}}}`;
   expect(read(input)).toEqual([
     [1, { id: { N: DIGITS }, m: { M: { S: { S: "x" } } } }],
@@ -47,7 +47,7 @@ it.each([
   ["not valid UTF-8", Buffer.from('{"id": 1, "v": "\xff"}', "latin1")],
   ["longer than 4 MiB", "x".repeat(5 << 20)],
   ["nested too deeply", `{"id": {"N": "1"}, "v": ${'{"L": ['.repeat(20_000)}${"]}".repeat(20_000)}}`],
-])("an import reports an invalid line and reads on, for the error: %s", (problem, line) => {
+])("an import reports an invalid line and continues with the next one (%s)", (problem, line) => {
   const input = Buffer.concat([Buffer.from('{"id": 1}\n'), Buffer.from(line), Buffer.from('\n{"id": 1}\n')]);
   expect(read(input)).toEqual([
     [1, ID],
@@ -56,7 +56,7 @@ it.each([
   ]);
 });
 
-it("reads CSV with types, and goes on after a malformed record", () => {
+it("a CSV import converts columns to their declared types, and reports a malformed record without stopping", () => {
   const input = [
     '\ufeff"id",text,ok,"more\nlines"',
     '1,"a ""b""\r\nc",TRUE,"[1.50]"',
@@ -87,7 +87,7 @@ it("reads CSV with types, and goes on after a malformed record", () => {
 });
 
 it.each(["dynamodb-json", "jsonl", "csv"] as const)(
-  "items with arbitrary strings survive being written and read back as %s",
+  "items with arbitrary strings are unchanged after an export and an import in the format %s",
   (format) => {
     const columns = ["id", "__proto__", "constructor", 'a,"\n'];
     const text = fc.string({ unit: fc.constantFrom(...'a ,"\r\n\\=é😀\ufeff') });
@@ -110,7 +110,7 @@ it.each(["dynamodb-json", "jsonl", "csv"] as const)(
   },
 );
 
-it("keeps U+FEFF at the start of a CSV record", () => {
+it("a CSV import keeps a U+FEFF character at the start of a data row instead of stripping it as a byte order mark", () => {
   const [items, options] = [[{ id: { S: "\ufeffa" } }], { format: "csv", columns: ["id"] } as const];
   const file = formatHeader(options) + formatItems(items, options);
   expect(read(file, { ...options, table: tableWithKey("id", "S") })).toEqual([[2, items[0]]]);

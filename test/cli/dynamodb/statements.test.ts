@@ -28,7 +28,7 @@ describe("the CLI's query plan for a PartiQL statement", () => {
     ["SELECT * FROM chat WHERE p = 'a' OR s = 1", "scan"],
     ["SELECT * FROM chat", "scan"],
     ["DELETE FROM chat WHERE p = 'a' AND s = 1", "write"],
-  ])("classifies %s as a %s", (text, expected) => {
+  ])("classifies the statement as a get, query, scan or write (%s: %s)", (text, expected) => {
     expect(plan(text)).toBe(expected);
   });
 
@@ -99,13 +99,13 @@ describe("PartiQL autocompletion", () => {
     ["SELECT * FROM chat WHERE m.|", []],
     ["SELECT * FROM chat WHERE p = 'be|", []],
     ["SELECT * FROM chat -- be|", []],
-  ])("for the input %s suggests %j", (marked, expected) => {
+  ])("suggests what can come next in a partly typed statement (%s: %j)", (marked, expected) => {
     const known = { tableNames: ["chat", "my-carts", "order"], table, attributes: ['be "x"'] };
     const { candidates } = completionsAt(marked.replace("|", ""), marked.indexOf("|"), known);
     expect(candidates.map(({ text }) => text)).toEqual(expected);
   });
 
-  it("finds the table of an unfinished statement", () => {
+  it("extracts the table name from a partly typed statement", () => {
     const texts = ['select a, from "my-carts".i where', "UPDATE chat SET", "SELECT 'from x' FROM"];
     expect(texts.map(tableIn)).toEqual(["my-carts", "chat", undefined]);
   });

@@ -169,7 +169,7 @@ describe("a node of a local cluster that exits", () => {
     expect(pids(opts).some(alive)).toBe(false);
   });
 
-  it("during startup because of a bug has its log quoted", async () => {
+  it("during startup because of a bug has its logged error shown by the launcher", async () => {
     await expect(run(await options(), "breaks", "node-1").exitCode).rejects.toThrow(
       /^node-1 could not start: unhandled error during startup: broken \(exit code 70; /,
     );
@@ -188,7 +188,7 @@ describe("a node of a local cluster that exits", () => {
     expect(await exitCode).toBe(0);
   });
 
-  it("ends the launcher if it was the last node", async () => {
+  it("makes the launcher exit too if no other node is still running", async () => {
     const opts = await options({ nodes: 1 });
     const { host, exitCode } = run(opts);
     await host.shown(/^covey ready/);
@@ -207,7 +207,7 @@ describe("a local cluster that does not become ready", () => {
     expect(pids(opts).some(alive)).toBe(false);
   });
 
-  it("can be stopped", async () => {
+  it("stops all its nodes and exits cleanly on Ctrl-C", async () => {
     const opts = await options();
     const { host, exitCode } = run(opts, "waits", "node-2");
     await expect.poll(() => existsSync(opts.data) && pids(opts).length).toBe(2);
@@ -283,12 +283,15 @@ describe("the checks before a local cluster starts", () => {
     '{"format":2,"nodes":3}',
     '{"format":1,"nodes":0}',
     '{"format":1,"nodes":2,"initialMembers":3}',
-  ])("a directory whose local-cluster.json holds %s is left alone", async (marker) => {
-    const opts = await options();
-    mkdirSync(opts.data);
-    writeFileSync(join(opts.data, "local-cluster.json"), marker);
-    await expectRefused(opts, /local-cluster\.json (cannot be read|was written by another version)/);
-  });
+  ])(
+    "a directory whose local-cluster.json is invalid or from another version is refused: %s",
+    async (marker) => {
+      const opts = await options();
+      mkdirSync(opts.data);
+      writeFileSync(join(opts.data, "local-cluster.json"), marker);
+      await expectRefused(opts, /local-cluster\.json (cannot be read|was written by another version)/);
+    },
+  );
 
   it("a path that cannot be a directory is refused", async () => {
     const file = join(directory, "file");

@@ -35,7 +35,7 @@ describe("the flags of the local cluster", () => {
     });
   });
 
-  it("are read as numbers", async () => {
+  it("are parsed into numbers if they take a numeric value", async () => {
     const flags = ["--nodes", "5", "--data", "d", "--http-port", "9000", "--grpc-port", "9100", "--verbose"];
     expect(await parse(...flags)).toMatchObject({
       nodes: 5,
@@ -56,9 +56,12 @@ describe("the flags of the local cluster", () => {
     [["--http-port", "0x10"], /argument '0x10' is invalid/],
     [["--htpp-port", "1"], /unknown option '--htpp-port' \(Did you mean --http-port\?\)/],
     [["extra"], /too many arguments/],
-  ])("are refused with a one-line error if they are %j", async (flags, message) => {
-    const printed = await parse(...flags);
-    expect(printed).toMatch(message);
-    expect(printed).toMatch(/^covey: [^\n]*\n$/);
-  });
+  ])(
+    "are refused with a one-line error if they are unknown or have an invalid value: %j",
+    async (flags, message) => {
+      const printed = await parse(...flags);
+      expect(printed).toMatch(message);
+      expect(printed).toMatch(/^covey: [^\n]*\n$/);
+    },
+  );
 });

@@ -3,7 +3,7 @@ import { ATTEMPTS_MAX, collect, messages, NEVER, ScriptedCluster } from "../scri
 
 const cluster = new ScriptedCluster();
 
-describe("batchGetAll", () => {
+describe("batchGetAll, the client helper that reads any number of keys in batches", () => {
   it("yields one result per key in order, for missing, repeated and unprocessed keys too", async () => {
     await cluster.chat.putAll(messages(120, 7));
     cluster.intercept("BatchGetItem", async (input, run) => {
@@ -19,7 +19,7 @@ describe("batchGetAll", () => {
     );
   });
 
-  it("reads only the batches that the loop asks for", async () => {
+  it("requests no further batches once the caller stops iterating", async () => {
     for await (const result of cluster.chat.getAll(messages(500), { consistentRead: true }))
       if (result) break;
     await cluster.settle();
@@ -38,7 +38,7 @@ describe("batchGetAll", () => {
     await expect(collect(cluster.chat.getAll(stalling(), { signal: abort.signal }))).rejects.toBe("enough");
   });
 
-  it("closes the input when the loop is left, even after an abort", async () => {
+  it("closes the iterator of keys when the caller stops iterating, even after an abort", async () => {
     const abort = new AbortController();
     const keys = (function* () {
       yield* messages(500);

@@ -35,7 +35,7 @@ function processOnly(count: (request: number) => number): void {
   });
 }
 
-describe("batchWriteAll", () => {
+describe("batchWriteAll, the client helper that writes any number of items in batches", () => {
   it("splits the writes into batches by item count", async () => {
     expect(await cluster.chat.putAll(messages(60), { concurrency: 1 })).toEqual({ writtenCount: 60 });
     expect(batchSizes()).toEqual([25, 25, 10]);
@@ -72,7 +72,7 @@ describe("batchWriteAll", () => {
     expect(await stored()).toEqual([{ chat: "a", number: 1, text: "new" }]);
   });
 
-  it("treats strings that are equal in UTF-8 as one key", async () => {
+  it("treats keys that differ in JavaScript but encode to the same UTF-8 bytes as one key, so the last write wins", async () => {
     // A string that was cut in the middle of an emoji ends with a lone surrogate, which is encoded as U+FFFD.
     const keys = ["a\ud83d", "a\ud83e", "a\ufffd"].map((chat) => ({ chat, number: 1 }));
     await cluster.chat.putAll(keys.map((key, i) => ({ ...key, text: `version ${i}` })));
@@ -80,7 +80,7 @@ describe("batchWriteAll", () => {
     expect(texts).toEqual(["version 2", "version 2", "version 2"]);
   });
 
-  it("limits how far it reads ahead, and closes the input when it is aborted", async () => {
+  it("takes a bounded number of items from its input while the server is slow, and closes the input on abort", async () => {
     const slow = gate();
     cluster.intercept("BatchWriteItem", (_input, run) => slow.opened.then(() => run()));
     let readCount = 0;

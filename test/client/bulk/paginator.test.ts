@@ -46,7 +46,7 @@ describe("a paginator", () => {
     expect(cluster.requests("Scan")).toHaveLength(2);
   });
 
-  it("throws the reason of an abort in the middle of a page", async () => {
+  it("throws the abort signal's reason if it is aborted in the middle of a page", async () => {
     const abort = new AbortController();
     const items = cluster.chat.paginateScan({}, { signal: abort.signal }).items();
     await items.next();
@@ -74,7 +74,7 @@ describe("a parallel scan", () => {
     expect(sortedNumbers(await collect(pages.items()))).toEqual(sortedNumbers(ALL));
   });
 
-  it("holds one page per running segment, and stops when the loop ends", async () => {
+  it("fetches only one page ahead per active segment, and no more once the caller stops iterating", async () => {
     for await (const page of cluster.chat.paginateParallelScan(
       { totalSegments: 5, limit: 1 },
       { concurrency: 3 },
@@ -109,7 +109,7 @@ describe("a parallel scan", () => {
     expect(error).toMatchObject({ code: "AccessDeniedException", segment: 1, exclusiveStartKey: seen[0] });
   });
 
-  it("throws the reason of an abort while it waits", async () => {
+  it("throws the abort signal's reason if it is aborted while waiting for a response", async () => {
     const abort = new AbortController();
     cluster.intercept("Scan", () => (abort.abort("enough"), NEVER));
     const pages = cluster.chat.paginateParallelScan({ totalSegments: 2 }, { signal: abort.signal });

@@ -62,7 +62,7 @@ describe("StreamConsumer", () => {
     expect(shardsOf()).toEqual([0]);
   });
 
-  it("writes one heartbeat per round while idle, not one per shard", async () => {
+  it("renews all its shard leases with one heartbeat write per polling round while idle, not one per shard", async () => {
     await cluster.write(20, 0, 1);
     await work(cluster.connect());
     await expect.poll(() => seen.count, LONG_WAIT).toBe(20);
@@ -149,7 +149,7 @@ describe("StreamConsumer", () => {
     await expect.poll(() => worker.stats().behindMs, LONG_WAIT).toBe(0);
   }, 60_000);
 
-  it("with fromLatest, misses no record after its start, even if another worker takes over", async () => {
+  it("started at the end of the stream (fromLatest), misses no later record, even if another worker takes over", async () => {
     await cluster.write(5, 0, 2);
     const client = cluster.connect();
     const first = await work(client, { fromLatest: true });

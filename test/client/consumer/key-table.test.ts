@@ -21,8 +21,11 @@ it("creating the lease table is retried after a lost response, and succeeds if t
 it.each([
   ["an outcome that stays unknown", LOST, 5],
   ["a refusal", new CoveyError("AccessDeniedException", "denied"), 1],
-])("creating the lease table throws after %s", async (_what, error, attempts) => {
-  const createTable = vi.fn().mockRejectedValue(error);
-  await expect(create(createTable)).rejects.toBe(error);
-  expect(createTable).toHaveBeenCalledTimes(attempts);
-});
+])(
+  "creating the stream consumer's lease table throws if CreateTable is denied or its responses keep getting lost (%s)",
+  async (_what, error, attempts) => {
+    const createTable = vi.fn().mockRejectedValue(error);
+    await expect(create(createTable)).rejects.toBe(error);
+    expect(createTable).toHaveBeenCalledTimes(attempts);
+  },
+);

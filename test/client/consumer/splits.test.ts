@@ -49,7 +49,7 @@ describe("StreamConsumer when partitions split", { timeout: 60_000 }, () => {
       .sort();
   }
 
-  it("handles a parent's records before its children's, however slow the handler is", async () => {
+  it("handles a parent shard's records before its children's, however slow the handler is", async () => {
     stream.write(1);
     stream.split();
     stream.write(1);
@@ -70,7 +70,7 @@ describe("StreamConsumer when partitions split", { timeout: 60_000 }, () => {
     await expect.poll(() => seen.byItem, LONG_WAIT).toEqual(everyItem(0, 1));
   });
 
-  it("waits until the children are listed, and ends only when the stream is disabled", async () => {
+  it("waits for child shards that the server does not list yet, and ends only when the stream is disabled", async () => {
     await work();
     stream.write(1);
     stream.unlisted.add("1/0").add("1/1");
@@ -87,7 +87,7 @@ describe("StreamConsumer when partitions split", { timeout: 60_000 }, () => {
     expect(seen.byItem).toEqual(everyItem(0, 1, 2));
   });
 
-  it("with fromLatest, skips shards that have split, but misses nothing in later splits", async () => {
+  it("started at the end of the stream (fromLatest), skips already split shards but misses no record in later splits", async () => {
     stream.write(1);
     stream.split();
     stream.write(1);
@@ -100,7 +100,7 @@ describe("StreamConsumer when partitions split", { timeout: 60_000 }, () => {
   });
 });
 
-describe("the leases of a shard that has split", () => {
+describe("when a stream shard has split in two, the consumer that assigns shards to workers through leases", () => {
   const lease = (name: string, parent = "", checkpoint = "") => ({
     name,
     parent,
@@ -115,16 +115,16 @@ describe("the leases of a shard that has split", () => {
     { shardId: "b", parentShardId: "p", sequenceNumberRange: open },
   ];
 
-  it("are incomplete if a worker added only one child", () => {
+  it("detects that a lease is missing until both child shards have one", () => {
     const leases = [lease("p", "", SHARD_END), lease("a", "p")];
     expect([lacksChildren(leases), lacksChildren([...leases, lease("b", "p")])]).toEqual([true, false]);
   });
 
-  it("do not gain the parent once a child has begun without it", () => {
+  it("creates no lease for the parent shard if reading began at one of its children", () => {
     expect(missingLeases(shards, [lease("a")], false)).toEqual([{ name: "b", parent: "" }]);
   });
 
-  it("keep the children waiting if a scan missed the parent", () => {
+  it("does not read a child shard if a scan of the lease table missed its parent's lease", () => {
     expect(missingLeases(shards, [lease("a", "p")], true)).toEqual([{ name: "b", parent: "p" }]);
     expect(readableLeases([lease("a", "p")])).toEqual([]);
   });

@@ -39,7 +39,7 @@ describe("followStream when partitions split", () => {
     stream.isDisabled = true;
   }
 
-  it("sends a parent's records before its children's, and lists closed shards only once", async () => {
+  it("delivers a parent shard's records before its children's, and fetches the shard list only once for past splits", async () => {
     splitTwice();
     await follow({});
     expect(seen.byItem).toEqual(everyItem(0, 1, 2, 3, 4, 5));
@@ -47,7 +47,7 @@ describe("followStream when partitions split", () => {
   });
 
   it.each([false, true])(
-    "goes on with shards that open during the call (fromLatest: %s)",
+    "continues into child shards that are created while it runs (fromLatest: %s)",
     async (fromLatest) => {
       await follow({ fromLatest }, () => {
         if (!stream.isDisabled) splitTwice();
@@ -65,7 +65,7 @@ describe("followStream when partitions split", () => {
   });
 
   it.each([false, true])(
-    "resumes from a parent's position (parent too old to be listed: %s)",
+    "resumes from a saved position in a parent shard and continues into its children (parent too old to be listed: %s)",
     async (isOld) => {
       await follow({ fromLatest: true }, () => true);
       splitTwice();
@@ -76,7 +76,7 @@ describe("followStream when partitions split", () => {
   );
 
   it.each([false, true])(
-    "does not repeat a finished parent (its position was dropped: %s)",
+    "does not redeliver a fully read parent shard when it resumes (parent's saved position dropped: %s)",
     async (isDropped) => {
       splitTwice();
       await follow({}, ({ shardId }) => shardId === "1/1");
@@ -86,7 +86,7 @@ describe("followStream when partitions split", () => {
     },
   );
 
-  it("follows only the named shards, also one that the node does not list yet", async () => {
+  it("reads only the requested shards, even one that the server does not list yet", async () => {
     splitTwice();
     stream.unlisted.add("1/0");
     await follow({ shardIds: ["1/0"] });

@@ -83,7 +83,7 @@ describe("followStream", () => {
     expect(seen.byItem.get("item-0")).toEqual(Array.from({ length: 150 }, (_, n) => n));
   }, 60_000);
 
-  it("ends with the stream's last record", async () => {
+  it("ends after delivering the last record of a stream that has been disabled", async () => {
     await cluster.write(3, 0, 2);
     await cluster.node.run("UpdateTable", {
       TableName: "Things",

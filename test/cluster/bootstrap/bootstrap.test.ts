@@ -62,14 +62,14 @@ describe("bootstrap, in every order of messages, crashes and restarts", () => {
       faultsMax: 2,
     },
   };
-  test.each(Object.entries(worlds))("%s never form two clusters", (_, world) => {
+  test.each(Object.entries(worlds))("never forms two clusters with: %s", (_, world) => {
     const { violation, formed } = explore(world, { statesMax: 2_000_000 });
     expect(violation).toBeUndefined();
     expect(formed).toBeGreaterThan(0);
   });
 });
 
-describe("the explorer finds two clusters when", () => {
+describe("model checking of a deliberately broken bootstrap finds that two clusters can form when", () => {
   const pairs: World = { expect: 2, identities: identities("a", "b", "c"), roundMax: 2, faultsMax: 0 };
   const wiped: World = { expect: 2, identities: identities("a", "b", "a2"), roundMax: 2, faultsMax: 1 };
   const mutants: Record<string, [World, Mutation]> = {
@@ -225,7 +225,7 @@ class Nodes {
   }
 }
 
-describe("nodes that bootstrap with expect = 3", () => {
+describe("nodes that are configured to form a new cluster of three", () => {
   test("form one cluster as soon as the third node is up, and say what they wait for until then", () => {
     const nodes = new Nodes();
     nodes.seeds = [{ address: "10.0.0.1:7100", nodeId: "a" }, { address: "10.0.0.3:7100" }];
@@ -335,7 +335,7 @@ describe("nodes that bootstrap with expect = 3", () => {
   });
 });
 
-test("one node forms a cluster alone only when it expects one", () => {
+test("a node that is configured to form a cluster of one does so alone", () => {
   const nodes = new Nodes();
   nodes.start("a", { expect: 1 });
   nodes.run(200);

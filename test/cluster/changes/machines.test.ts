@@ -93,21 +93,21 @@ test("no machine holds two replicas of a partition at any step of a change, and 
   );
 });
 
-test("a leaving voter's vote goes to a machine without a voter, or else stays on its machine", () => {
+test("a leaving metadata voter is replaced by a node on a machine without a voter, or else by one on its own machine", () => {
   const votersAfter = (nodeIds: string) =>
     stepsFrom(planned(clusterOf(nodeIds), { kind: "decommission", nodeId: "b1" })).at(-1)!.voters;
   expect(votersAfter("a1 a2 b1 b2 c1 d1")).toEqual(["a1", "c1", "d1"]);
   expect(votersAfter("a1 a2 b1 b2 c1")).toEqual(["a1", "c1", "b2"]);
 });
 
-test("all five voters can leave at once, as when cores is lowered on every machine", () => {
+test("all five metadata voters can be decommissioned at once, as when every machine is set to run fewer nodes", () => {
   const before = clusterOf([..."abcdefg"].map((machine) => `${machine}1 ${machine}2`).join(" "));
   const leaving = before.voters.map((nodeId) => ({ kind: "decommission", nodeId }) as const);
   const { voters, members } = stepsFrom(planned(before, ...leaving)).at(-1)!;
   expect([leaving.length, voters.length, members.length]).toEqual([5, 5, 9]);
 });
 
-test("one machine has one replica and one voter however many nodes it runs, and a warning says so", () => {
+test("a one-machine cluster has one replica per partition and one metadata voter however many nodes it runs, and gets a warning", () => {
   const topology = clusterOf("a1 a2 a3 a4");
   expect(topology.voters).toEqual(["a1"]);
   expect(currentWarnings(topology)).toEqual([
@@ -115,7 +115,7 @@ test("one machine has one replica and one voter however many nodes it runs, and 
   ]);
 });
 
-test("replicas and votes move apart when two nodes turn out to share a machine", () => {
+test("rebalancing separates replicas and metadata voters when two nodes turn out to share a machine", () => {
   const before = clusterOf("a1 b1 c1 d1");
   const update: MembershipChange = { kind: "updateMembers", updates: [{ ...member("b1"), machine: "a" }] };
   expect(currentWarnings(changed(before, update))).toEqual([
@@ -143,7 +143,7 @@ test("the only machine cannot leave, and a lower replication factor is not offer
   );
 });
 
-test("a machine's name in a request selects all its nodes", () => {
+test("naming a machine in a request to decommission, recommission or remove selects all its nodes", () => {
   const topology = clusterOf("a1 a2 b1 c1 d1 d2");
   expect(request(topology, { change: "decommission", node: "d" })).toBe("d1 d2");
   expect(request(topology, { change: "decommission", node: "d2" })).toBe("d2");

@@ -10,7 +10,7 @@ function planOf(topology: Topology, ...changes: MembershipChange[]): MovePlan {
   return plan;
 }
 
-describe("a move plan", () => {
+describe("a rebalancing plan", () => {
   const four = topologyOf(["a", "b", "c", "d"], { partitionCount: 64 });
 
   test("for a join moves the new node's share to it, and says how many bytes", () => {
@@ -25,7 +25,7 @@ describe("a move plan", () => {
     );
   });
 
-  test("for a replacement moves each partition of the old node to the new one and nothing else", () => {
+  test("for a node replacement moves each partition of the old node to the new one and nothing else", () => {
     const member = describeMember("e", { name: "name-d" });
     const plan = planOf(four, { kind: "replace", nodeId: "d", member, fence: true });
     expect(plan.moves.map(({ partition }) => partition)).toEqual(partitionsOf(four, "d"));

@@ -119,7 +119,7 @@ function quorumsOf(configuration: Configuration): string[][] {
   ).filter((nodes) => isQuorum(configuration, (nodeId) => nodes.includes(nodeId)));
 }
 
-describe("a committed move plan", () => {
+describe("a committed rebalancing plan", () => {
   test("runs to completion for a join, a decommission, a replacement and the loss of a node", () => {
     const cluster = new Cluster(topologyOf(["a", "b", "c"], { partitionCount: 16 }));
     for (const nodeId of ["d", "e"]) {
@@ -182,7 +182,7 @@ describe("a committed move plan", () => {
     expect(wide.changes.filter(({ kind }) => kind === "addLearners").length).toBe(3);
   });
 
-  test("says what it waits for: an epoch on disk, a copy, an OPEN entry or an unavailable node", () => {
+  test("reports what it waits for: an unreachable node, a configuration to be stored, a data copy or a leader", () => {
     const cluster = new Cluster(topologyOf(["a", "b", "c"], { partitionCount: 1 }));
     const reason = (): string => cluster.schedule().waiting[0]?.reason ?? "";
     cluster.plan({ kind: "join", member: describeMember("d") }, { kind: "decommission", nodeId: "a" });
@@ -225,7 +225,7 @@ describe("a committed move plan", () => {
   });
 });
 
-describe("two separate majorities of one partition", () => {
+describe("two disjoint majorities of one partition (split brain) during replica moves", () => {
   /** Commits and cancels plans at random, while stores learn of new epochs late and in any order. */
   function wander(seed: number, ignoresDisks: boolean): string | undefined {
     const random = new SeededRandom(seed);

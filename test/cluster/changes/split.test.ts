@@ -10,7 +10,7 @@ const idle = topologyOf(NODES);
 const started = changed(idle, { kind: "startSplit" });
 const opened = changed(started, { kind: "openSplits", openTo: 10 });
 
-describe("the plan of a split", () => {
+describe("a plan to split the cluster's partitions", () => {
   const plan = (topology: Topology, context: Partial<SplitContext> = {}) =>
     planSplit(topology, {
       isReachable: () => true,
@@ -19,11 +19,11 @@ describe("the plan of a split", () => {
       ...context,
     });
 
-  test("doubles the count, and needs room for as many twins as a node has at once", () => {
+  test("doubles the partition count, and requires disk space for the partitions that a node copies at once", () => {
     expect(plan(idle)).toMatchObject({ from: 8, to: 16, bytes: 24e6, diskBytes: 2 * TWINS_MAX * 1e6 });
   });
 
-  test("continues a canceled split up to the next power of two", () => {
+  test("after a half-finished, canceled split raises the partition count to the next power of two", () => {
     const sealed = changed(opened, { kind: "recordSeal", child: 8, sealedAtMs: 1 });
     expect(plan(changed(sealed, { kind: "endSplit" }))).toMatchObject({ from: 9, to: 16 });
   });
@@ -45,19 +45,19 @@ describe("the plan of a split", () => {
   });
 });
 
-describe("the topology during a split", () => {
+describe("the cluster topology during partition splitting", () => {
   test("has no new field until the first split, so that release 0.1.0 can still read it", () => {
     expect(Buffer.from(encodeTopology(idle)).toString()).not.toMatch(/split|seal|founding/);
   });
 
-  test("records seals only in order, and only of partitions that may have begun", () => {
+  test("records partitions as split only in order, and only those that were cleared to start splitting", () => {
     expect(codeOf(started, { kind: "recordSeal", child: 8, sealedAtMs: 1 })).toBe("stale");
     expect(codeOf(opened, { kind: "recordSeal", child: 9, sealedAtMs: 1 })).toBe("stale");
     const { partitions } = changed(opened, { kind: "recordSeal", child: 8, sealedAtMs: 1 });
     expect(partitions[8]).toEqual(partitions[0]);
   });
 
-  test("cancels the split when a node joins, and then moves no partition that may have begun", () => {
+  test("marks the split as canceled when a node joins, which stops the partitions that may have started splitting", () => {
     const joined = planned(opened, { kind: "join", member: describeMember("d") });
     expect(joined.split).toMatchObject({ isCanceled: true });
     expect(scheduleSplit(joined, joined.split!, new Map())).toMatchObject({
@@ -67,7 +67,7 @@ describe("the topology during a split", () => {
   });
 });
 
-describe("the next step of a split", () => {
+describe("the scheduler of partition splits", () => {
   const next = (topology: Topology, reportOf: (nodeId: string) => Partial<SplitReport>) => {
     const report = { id: started.epoch, partitionCount: 8, families: 16, twins: [], unswept: [] };
     return scheduleSplit(
@@ -78,16 +78,16 @@ describe("the next step of a split", () => {
   };
   const twin = { partition: 0, isComplete: true, lacksRoom: false, bytes: 1 };
 
-  test("reopens one store at a time, and begins nothing before the last", () => {
+  test("has nodes reopen their stores with more column families one at a time, before any partition splits", () => {
     const steps = next(started, (nodeId) => (nodeId === "a" ? {} : { families: 8 }));
     expect(steps).toEqual({ grow: "b", commands: [], waitingFor: "name-b to reopen its store" });
   });
 
-  test("opens no more partitions than a node may have twins", () => {
+  test("starts no more splits at once than the limit on a node's temporary partition copies", () => {
     expect(next(started, () => ({})).change).toEqual({ kind: "openSplits", openTo: 8 + TWINS_MAX });
   });
 
-  test("seals a partition only when every replica has a complete twin", () => {
+  test("finalizes a partition's split only when every replica has a complete local copy for the new partition", () => {
     expect(next(opened, () => ({ twins: [twin] })).commands[0]).toEqual({ partition: 0, step: "seal" });
     const steps = next(opened, (nodeId) => ({
       twins: [{ ...twin, isComplete: nodeId !== "c", lacksRoom: true }],

@@ -3,7 +3,7 @@ import { configurationOf, isQuorum, systemConfigurationOf } from "../../../ring/
 import { memberOf } from "../../../ring/topology.js";
 import { changed, codeOf, describeMember, topologyOf } from "../../ring/topologies.js";
 
-describe("the first topology", () => {
+describe("a new cluster's initial topology", () => {
   test("is the same for any order of the bootstrap nodes, has epoch 1, and puts every partition on three nodes", () => {
     const topology = topologyOf(["a", "b", "c"]);
     expect(topologyOf(["c", "a", "b"])).toEqual(topology);
@@ -11,7 +11,7 @@ describe("the first topology", () => {
     for (const { replicas } of topology.partitions) expect(replicas.toSorted()).toEqual(["a", "b", "c"]);
   });
 
-  test("has one voter for one or two nodes, three up to six, five from seven", () => {
+  test("has one metadata voter for one or two nodes, three for up to six nodes, and five for seven", () => {
     const counts = [1, 2, 3, 6, 7].map((n) => topologyOf([..."abcdefg"].slice(0, n)).voters.length);
     expect(counts).toEqual([1, 1, 3, 3, 5]);
   });
@@ -20,7 +20,7 @@ describe("the first topology", () => {
 describe("membership changes", () => {
   const topology = topologyOf(["a", "b", "c", "d"]);
 
-  test("a new node joins, and is refused when its id, its name or a fenced store is known", () => {
+  test("a new node can join, unless its id or name is taken or its data directory is banned", () => {
     const joined = changed(topology, { kind: "join", member: describeMember("e") });
     expect(memberOf(joined, "e")?.state).toBe("joining");
     expect(codeOf(joined, { kind: "join", member: describeMember("e") })).toBe("alreadyMember");
@@ -42,14 +42,14 @@ describe("membership changes", () => {
     expect(back.members).toEqual(topology.members);
   });
 
-  test("a dead member is fenced immediately and permanently, and cannot be readmitted", () => {
+  test("a member that is removed as dead is banned immediately and permanently, and cannot be readmitted", () => {
     const removed = changed(topology, { kind: "removeDead", nodeId: "d" });
     expect(removed.fenced).toEqual(["store-d"]);
     expect(codeOf(removed, { kind: "recommission", nodeId: "d" })).toBe("storeFenced");
     expect(codeOf(topology, { kind: "fence", storeId: "store-d" })).toBe("wrongState");
   });
 
-  test("a node of the same name with a new store replaces the old one, whose store is fenced", () => {
+  test("a node with the same name and a new data directory replaces the old one, whose directory is banned", () => {
     const member = describeMember("d2", { name: "name-d" });
     const replaced = changed(topology, { kind: "replace", nodeId: "d", member, fence: true });
     expect(memberOf(replaced, "d2")).toMatchObject({ state: "joining", replaces: "d", name: "name-d" });
@@ -94,14 +94,14 @@ describe("membership changes", () => {
     expect(codeOf(topology, rename(["z", "new"]))).toBe("unknownMember");
   });
 
-  test("a member is dropped only when it holds nothing and does not vote", () => {
+  test("a member is dropped only when it holds no replicas and is not a metadata voter", () => {
     const leaving = changed(topology, { kind: "decommission", nodeId: "a" });
     expect(codeOf(leaving, { kind: "drop", nodeId: "a" })).toBe("stillNeeded");
     expect(codeOf(topology, { kind: "drop", nodeId: "a" })).toBe("wrongState");
     expect(codeOf(topology, { kind: "drop", nodeId: "z" })).toBe("unknownMember");
   });
 
-  test("voters are added and removed one at a time, each with a new voters' epoch, and the last cannot be removed", () => {
+  test("metadata voters are added and removed one at a time, each in a new epoch, and the last cannot be removed", () => {
     const four = changed(topology, { kind: "addVoter", nodeId: "d" });
     expect(four).toMatchObject({ votersEpoch: 2, voters: ["a", "b", "c", "d"] });
     const three = changed(four, { kind: "removeVoter", nodeId: "a" });
@@ -111,7 +111,7 @@ describe("membership changes", () => {
   });
 });
 
-describe("a partition's move", () => {
+describe("moving a partition to other replicas", () => {
   const topology = topologyOf(["a", "b", "c", "d"]);
   const before = topology.partitions[0]!.replicas;
   const spare = ["a", "b", "c", "d"].find((nodeId) => !before.includes(nodeId))!;
@@ -124,7 +124,7 @@ describe("a partition's move", () => {
   const learning = changed(planned, { kind: "addLearners", partition: 0, epoch: 1 });
   const joint = changed(learning, { kind: "enterJoint", partition: 0, epoch: 2 });
 
-  test("passes through the learners and joint phases to the new replicas, with a new epoch for each step", () => {
+  test("adds learners, enters joint consensus and then switches to the new replicas, with a new epoch for each step", () => {
     expect(configurationOf(planned.partitions[0]!)).toEqual({ epoch: 1, voters: [before], learners: [] });
     expect(configurationOf(learning.partitions[0]!)).toEqual({
       epoch: 2,
@@ -142,7 +142,7 @@ describe("a partition's move", () => {
     expect(done.partitions[1]).toEqual(topology.partitions[1]);
   });
 
-  test("needs a majority of the old and of the new replicas while it is joint", () => {
+  test("needs a majority of the old and of the new replicas during joint consensus", () => {
     const configuration = configurationOf(joint.partitions[0]!);
     const quorum = (...nodes: string[]): boolean =>
       isQuorum(configuration, (nodeId) => nodes.includes(nodeId));

@@ -22,7 +22,7 @@ test("a cluster of three nodes gets no warning, and a single node is warned that
   ]);
 });
 
-test("a cluster of two nodes is warned that both are needed, and that one alone decides for the system group", () => {
+test("a cluster of two nodes is warned that partitions need both, and that the cluster metadata depends on one of them", () => {
   const both = expect.stringMatching(
     /^8 partitions have only 2 replicas, and both are needed.* Add 1 node\.$/,
   ) as string;

@@ -58,7 +58,7 @@ function recovered(topology: Topology, plan: RecoveryPlan): Topology {
   return outcome.topology;
 }
 
-describe("an unsafe recovery with one survivor of three", () => {
+describe("an unsafe recovery (forced after quorum loss) with one surviving node of three", () => {
   const topology = topologyOf(["a", "b", "c"]);
   const plan = planned([survivor(topology, "c")], ["a", "b"]);
   const after = recovered(topology, plan);

@@ -24,14 +24,14 @@ function follow(topology: Topology): string[] {
   }
 }
 
-test("a leaving voter is removed after its successor is added, and a lost voter before", () => {
+test("a decommissioned metadata voter is removed after its successor is added, but a dead one is removed first", () => {
   const stepsOf = (kind: "decommission" | "removeDead") =>
     follow(changed(topologyOf([..."abcd"]), { kind, nodeId: "b" }));
   expect(stepsOf("decommission")).toEqual(["addVoter d", "removeVoter b"]);
   expect(stepsOf("removeDead")).toEqual(["removeVoter b", "addVoter d"]);
 });
 
-test("the system group grows to three voters at three nodes and five at seven, in as many zones as possible", () => {
+test("the metadata consensus group grows to three voters at three nodes and five at seven, in as many zones as possible", () => {
   const join = (nodeId: string): Parameters<typeof changed>[1] => ({
     kind: "join",
     member: describeMember(nodeId, { zone: nodeId === "g" ? "far" : "" }),
@@ -40,14 +40,14 @@ test("the system group grows to three voters at three nodes and five at seven, i
   expect(follow(changed(topologyOf([..."abcdef"]), join("g")))).toEqual(["addVoter g", "addVoter d"]);
 });
 
-test("voters do not change until the last change is on disk at a majority and the current ballot has committed an entry", () => {
+test("metadata voters do not change until a majority has stored the last change and the leader has committed an entry", () => {
   const topology = changed(topologyOf(["a", "b", "c", "d"]), { kind: "removeDead", nodeId: "b" });
   expect(nextVoterChange(topology, observe(topology, { opened: false }))).toBeUndefined();
   expect(nextVoterChange(topology, observe(topology, { persisted: new Map([["a", 1]]) }))).toBeUndefined();
   expect(nextVoterChange(topology, observe(topology, { reachable: new Set(["a", "c"]) }))).toBeUndefined();
 });
 
-test("voters spread over new zones, but not while one of them is unreachable", () => {
+test("metadata voters are spread over new zones, but not while a voter is unreachable", () => {
   const five = topologyOf([..."abcde"]);
   const updates = five.members.map((member, i) => ({ ...member, zone: "xxxyz"[i]! }));
   const zoned = changed(five, { kind: "updateMembers", updates });
@@ -55,6 +55,6 @@ test("voters spread over new zones, but not while one of them is unreachable", (
   expect(nextVoterChange(zoned, observe(zoned, { reachable: new Set("bcde") }))).toBeUndefined();
 });
 
-test("the voters of a healthy cluster do not change", () => {
+test("the metadata voters of a healthy cluster do not change", () => {
   expect(follow(topologyOf(["a", "b", "c", "d", "e"]))).toEqual([]);
 });

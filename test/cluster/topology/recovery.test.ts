@@ -4,7 +4,7 @@ import { Recovery } from "../../../cluster/topology/recovery.js";
 import type { Transport } from "../../../replication/transport.js";
 import { startCluster } from "../../simulator/cluster.js";
 
-test("a survivor's bound on epochs covers a document that it has applied but not read yet (R33)", async () => {
+test("in a recovery from quorum loss, the highest epoch that a node reports covers a topology it has stored but not loaded (R33)", async () => {
   const cluster = await startCluster({ nodeCount: 3, partitionCount: 8 });
   const { services: parts, nodeId, clock } = cluster.nodes[2]!;
   // The replica applies entries, but the node's copy of the system group does not get them.

@@ -51,15 +51,15 @@ async function afterTwoSteps(
   return topology;
 }
 
-describe("the node that executes a split", () => {
-  it("cancels it when the twins have not grown for an hour", async () => {
+describe("the node that coordinates partition splitting", () => {
+  it("cancels the split when copying rows to the new partitions has made no progress for an hour", async () => {
     expect((await afterTwoSteps(opened, { laterMs: HOUR_MS - 1 })).split).toMatchObject({
       isCanceled: false,
     });
     expect((await afterTwoSteps(opened, { laterMs: HOUR_MS + 1 })).split).toMatchObject({ isCanceled: true });
   });
 
-  it("waits for sweeps however long they take", async () => {
+  it("does not cancel the split while leftover rows are being deleted, however long that takes", async () => {
     const seals = [2, 3].map((child) => ({ kind: "recordSeal", child, sealedAtMs: 1 }) as const);
     const after = await afterTwoSteps(changed(opened, ...seals), {
       report: { unswept: [0] },
@@ -68,7 +68,7 @@ describe("the node that executes a split", () => {
     expect(after.split).toMatchObject({ isCanceled: false });
   });
 
-  it("records a seal that an unsafe recovery has lost, if the next partition still has its own", async () => {
+  it("records a partition as split although a forced recovery lost that fact, if the next partition has already split", async () => {
     const canceled = changed(opened, { kind: "cancelSplit" });
     expect(await afterTwoSteps(canceled, { sealed: 1, laterMs: 1_000 })).toMatchObject({ partitionCount: 4 });
   });

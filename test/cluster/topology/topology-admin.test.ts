@@ -24,7 +24,7 @@ test("a node can cancel a decommission that it has not heard of yet", async () =
   expect(memberOf(cluster.newest, "n4")?.state).toBe("active");
 });
 
-test("a changed zone causes a warning until its plan is committed, and the plan lists the warnings that will remain", async () => {
+test("restarting a node in another zone causes a warning until the change is committed; its plan lists the warnings that will remain", async () => {
   const cluster = await startCluster({ nodeCount: 3, partitionCount: 8 });
   const { world, nodes } = cluster;
   const { admin } = nodes[0]!.services;

@@ -3,7 +3,7 @@ import { TopologyApplier, type TopologyApplierOptions } from "../../../cluster/t
 import { topologyOf } from "../../ring/topologies.js";
 import { MemoryStore } from "../../support/memory-store.js";
 
-test("a topology that arrives after the stop does not touch the closed store", async () => {
+test("a topology update that arrives after shutdown does not touch the closed store", async () => {
   const [topology, store, fail] = [topologyOf(["a"]), new MemoryStore({ partitionCount: 1 }), vi.fn()];
   const applier = new TopologyApplier({ topology, store, fail } as object as TopologyApplierOptions);
   await applier.stop();

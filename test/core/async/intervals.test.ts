@@ -36,7 +36,7 @@ describe("interval timers", () => {
     expect(wakes).toEqual([100, 200, 300, 400, 500, 600]);
   });
 
-  it("all fire with the same configured time offset", async () => {
+  it("fire at multiples of their period shifted by a shared offset, if one is configured", async () => {
     const { world, intervals, wakes } = noted(1_030);
     intervals.add(100, () => undefined);
     intervals.add(200, () => undefined);
@@ -44,7 +44,7 @@ describe("interval timers", () => {
     expect(wakes).toEqual([130, 230, 330, 430]);
   });
 
-  it("fire only once for the time that the process was frozen", async () => {
+  it("fire once after a process freeze, not once for each missed period", async () => {
     const { world, clock, intervals } = noted();
     const calls: number[] = [];
     intervals.add(100, () => calls.push(world.nowMs));

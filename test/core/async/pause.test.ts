@@ -11,7 +11,7 @@ class Timer {
   }
 }
 
-it("a pause ends when its time is up or its signal is aborted", async () => {
+it("an abortable sleep ends when its time is up or its AbortSignal fires", async () => {
   const timer = new Timer();
   const timed = pause(timer, 1_000, new AbortController().signal);
   timer.callback!();

@@ -10,7 +10,7 @@ function counter(failing?: number): () => Promise<number> {
   };
 }
 
-it("singleFlight joins the run in progress, and starts a new one after it ends or fails", async () => {
+it("calls to a singleFlight function share the execution in progress, and start a new one after it ends or fails", async () => {
   const run = singleFlight(counter(2));
   const first = run();
   expect(run()).toBe(first);
@@ -21,14 +21,14 @@ it("singleFlight joins the run in progress, and starts a new one after it ends o
   expect(await run()).toBe(3);
 });
 
-it("sharedRuns makes all calls that arrive during a run share one new run after it", async () => {
+it("calls to a sharedRuns function that arrive while it is executing all share one follow-up execution", async () => {
   const run = sharedRuns(counter());
   const first = run();
   await Promise.resolve();
   expect(await Promise.all([first, run(), run()])).toEqual([1, 2, 2]);
 });
 
-it("sharedResult reuses a result while it is fresh, and never reuses an error", async () => {
+it("a sharedResult function caches its result until it expires, and never caches an error", async () => {
   let nowMs = 0;
   const run = sharedResult({ monotonicMs: () => nowMs }, counter(2), () => 10);
   expect(await Promise.all([run(), run()])).toEqual([1, 1]);

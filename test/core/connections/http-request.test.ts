@@ -28,7 +28,7 @@ it.each([
   ["before the headers", ""],
   ["in a body with a length", "HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nx"],
   ["in a body without a length", "HTTP/1.1 200 OK\r\nconnection: close\r\n\r\nx"],
-])("times out if the server goes silent %s", async (_when, sent) => {
+])("an HTTP request times out if the server stops sending: %s", async (_when, sent) => {
   const server = createServer((socket) => {
     socket
       .on("error", () => undefined)

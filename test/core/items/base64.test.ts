@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { compareBase64 } from "../../../core/items/base64.js";
 
-it("orders base64 text as its bytes are ordered", () => {
+it("comparing two base64 strings gives the same order as comparing their decoded bytes", () => {
   const byte = fc.oneof(fc.constantFrom(0, 1, 255), fc.nat(255));
   const bytes = fc.array(byte, { maxLength: 4 });
   const property = fc.property(bytes, bytes, bytes, (prefix, x, y) => {

@@ -66,7 +66,7 @@ describe("normalizing a number", () => {
     ["0e125", "0"],
     ["-0.00e-130", "0"],
     [`1e${"0".repeat(30)}2`, "100"],
-  ])("turns %s into %s", (text, canonical) => {
+  ])("rewrites %s in its canonical form, %s", (text, canonical) => {
     expect(normalizeNumber(text)).toBe(canonical);
     expect(normalizeNumber(canonical)).toBe(canonical);
   });
@@ -119,7 +119,7 @@ describe("normalizing a number", () => {
     ["123456789012345678901234567890123456789", TOO_PRECISE],
     ["-1.23456789012345678901234567890123456789", TOO_PRECISE],
     ["314159265358979323846264338327950288419e30", TOO_PRECISE],
-  ])("refuses %j: %s", (text, message) => {
+  ])("refuses the invalid number %j with the error: %s", (text, message) => {
     expect(messageOf(() => normalizeNumber(text))).toBe(message);
   });
 
@@ -148,7 +148,7 @@ describe("normalizing a number", () => {
 });
 
 describe("decimal arithmetic", () => {
-  it("agrees with comparing the numbers as scaled integers", () => {
+  it("compares random numbers the same way as a reference implementation that uses big integers", () => {
     fc.assert(
       fc.property(canonicalNumber, canonicalNumber, (a, b) => {
         const expected = model(a) < model(b) ? -1 : model(a) > model(b) ? 1 : 0;
@@ -189,7 +189,7 @@ describe("decimal arithmetic", () => {
     ["-5", "5", "0"],
     ["999999999999999", "999999999999999", "1999999999999998"],
     ["-0.5", "0", "-0.5"],
-  ])("%s + %s = %s", (a, b, sum) => {
+  ])("adds without rounding errors: %s + %s = %s", (a, b, sum) => {
     expect(addNumbers(a, b)).toBe(sum);
     expect(subtractNumbers(sum, b)).toBe(a);
   });

@@ -48,7 +48,7 @@ describe("bringing an item into canonical form", () => {
     expect(size).toBe(3 + 18 + 4);
   });
 
-  it("is idempotent and lossless, and agrees with itemSize, whatever the attribute names", () => {
+  it("leaves a random item that is already canonical unchanged, and computes its size correctly", () => {
     fc.assert(
       fc.property(arbitraryItem, (item) => {
         const before = JSON.stringify(item);
@@ -63,7 +63,7 @@ describe("bringing an item into canonical form", () => {
     );
   });
 
-  it("keeps attributes named like members of Object.prototype as attributes", () => {
+  it("preserves attributes whose names clash with JavaScript's Object.prototype properties", () => {
     const text = '{"__proto__":{"S":"p"},"constructor":{"M":{"__proto__":{"N":"1.0"}}}}';
     const { item, json } = canonicalItem(JSON.parse(text));
     expect(json.toString()).toBe(text.replace("1.0", "1"));

@@ -71,7 +71,7 @@ describe("encoding a key value", () => {
     );
   });
 
-  it("decodes what it encodes", () => {
+  it("can be reversed: decoding returns the original value", () => {
     fc.assert(
       fc.property(canonicalNumber, fc.string({ unit: "grapheme" }), bytes, (number, text, binary) => {
         expect(decodeKeyValue("N", encodeKeyValue("N", number))).toEqual({ N: number });
@@ -94,7 +94,7 @@ describe("encoding a key value", () => {
   });
 });
 
-describe("composing a key", () => {
+describe("encoding a storage key with several components", () => {
   it("orders by the first component, then by the second, whatever bytes they hold", () => {
     fc.assert(
       fc.property(awkwardBytes, awkwardBytes, awkwardBytes, awkwardBytes, (a1, a2, b1, b2) => {
@@ -107,7 +107,7 @@ describe("composing a key", () => {
     );
   });
 
-  it("reads back what it wrote", () => {
+  it("can be reversed: decoding returns the original components", () => {
     fc.assert(
       fc.property(
         awkwardBytes,

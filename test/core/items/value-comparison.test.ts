@@ -23,7 +23,7 @@ function fingerprint(value: AttributeValue): string {
 const anyString = fc.string({ unit: "binary", maxLength: 4 });
 
 describe("comparing values", () => {
-  it("finds values equal exactly when they are, whatever the order of sets and maps", () => {
+  it("treats two attribute values as equal only if they have the same content, ignoring the order of set members and map keys", () => {
     fc.assert(
       fc.property(attributeValue, attributeValue, (a, b) => {
         expect(sameValue(a, b)).toBe(fingerprint(a) === fingerprint(b));

@@ -13,7 +13,7 @@ function problem(text: string): string {
 }
 
 describe("the parser of PartiQL", () => {
-  it("builds the same syntax trees as the condition expression parser", () => {
+  it("parses a SELECT, and represents its WHERE clause with the same syntax tree as a ConditionExpression", () => {
     const { statement, values, parameterCount } = parseStatement(
       `select m."x y", l[0] from "Things"."by-name" where not a != ? and b is missing order by sk desc;`,
     );
@@ -102,7 +102,7 @@ describe("the parser of PartiQL", () => {
       "SELECT * FROM t WHERE contains(a, 1) > 2",
       "The function is not allowed to be used this way in an expression; function: contains",
     ],
-  ])("says what is wrong with %s, and where", (text, message) => {
+  ])("reports the cause and position of the error in an invalid statement: %s", (text, message) => {
     expect(problem(text)).toBe(message);
   });
 
@@ -121,7 +121,7 @@ describe("the parser of PartiQL", () => {
     "INSERT INTO t VALUE {'a': «<<»>>}",
     "UPDATE «t».i SET a = 1",
     "DELETE FROM t WHERE a = 1 «RETURNING» ALL NEW *",
-  ])("reports a syntax error at the token between the guillemets in %s", (marked) => {
+  ])("reports the exact position of a syntax error (marked here with « and »): %s", (marked) => {
     const span = { start: marked.indexOf("«"), end: marked.indexOf("»") - 1 };
     expect(() => parseStatement(marked.replace(/[«»]/g, ""))).toThrow(expect.objectContaining({ span }));
   });

@@ -186,7 +186,7 @@ describe("many concurrent backup requests", () => {
     expect(await runThrough(t.clock, Promise.all(pins))).not.toContain(undefined);
   });
 
-  it("for different tables send the partitions only a few requests at a time", async () => {
+  it("for different tables keep only a few partition reads in flight at a time", async () => {
     const t = await startNode();
     const names = Array.from({ length: 30 }, (_, i) => `Table${i}`);
     for (const name of names) await createTable(t.node, name, "id:S");

@@ -56,7 +56,7 @@ describe("the backup status", () => {
     await expect.poll(metrics).toContain("covey_backup_store_unusable 0\n");
   });
 
-  it("reports for a day that a restore, a verification or the daily check found a backup object missing", async () => {
+  it("lists a failure for one day after a restore, a verification or the daily check finds a backup file missing", async () => {
     const node = await BackupNode.start();
     const status = node.database.backupStatus;
     await node.put("a");

@@ -56,7 +56,7 @@ async function listed(store: BackupStore, after?: string): Promise<string[]> {
 }
 
 describe("backup objects", () => {
-  it("stay readable if the cluster forgot its encryption keys and made new ones while the store was unmounted", async () => {
+  it("all stay readable if the cluster lost its backup encryption keys and created new ones while the backup volume was unmounted", async () => {
     await write(node());
     const volume = new Map(files);
     files.clear();
@@ -123,7 +123,7 @@ describe("the encryption keys for backups", () => {
     expect(await read(successor(OLD).of("first", NEVER))).toBe(TEXT);
   });
 
-  it("stay wrapped by the old cluster secret until the object store has them wrapped by the new one (K2)", async () => {
+  it("stay encrypted with the old cluster secret during a rotation, until the re-encrypted copy is in the object store (K2)", async () => {
     const stores = node();
     await write(stores);
     cluster.secrets!.replace([NEW, OLD]);

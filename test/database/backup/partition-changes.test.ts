@@ -83,7 +83,7 @@ describe("the change log for backups, on a single write", () => {
     },
   );
 
-  it("never gets a timestamp before an earlier write's, or in a period already closed for backup (B1, B5)", async () => {
+  it("never timestamps it before an earlier write, or within a time range that the backup already treats as complete (B1, B5)", async () => {
     const { node, allChanges, now, changes } = await start({}, false);
     await node.run("PutItem", put("a", 1).Put);
     node.clock.advance(-60_000);
@@ -108,7 +108,7 @@ describe("the change log for backups, on a transaction", () => {
     expect(seconds).toEqual(IDS.map(() => seconds[0]));
   });
 
-  it("uses the latest clock of the partitions involved, which report when their oldest lock was taken (B2, B6)", async () => {
+  it("timestamps all its changes with the highest clock among its partitions, which report when their oldest lock was taken (B2, B6)", async () => {
     const { node, allChanges, clocks, now, changes } = await start({ partitionCount: 2 }, false);
     for (const ahead of [0, 1]) {
       const second = now + 10 + ahead;

@@ -190,7 +190,7 @@ describe("reading a continuous backup (a snapshot plus a change log)", () => {
     await expect(read(archive, point)).rejects.toMatchObject({ objectName: name });
   });
 
-  it("fails if the snapshot may contain a later write that the log has no old item to undo (B10)", async () => {
+  it("fails if the snapshot is newer than the requested time, and the log lacks the old item needed to roll a write back (B10)", async () => {
     const { archive, point } = await archiveOf({ oldItemsUntil: 0 });
     const early = { ...point, base: { ...point.base, end: 9 }, second: 3 };
     await expect(read(archive, early)).rejects.toThrow(/has a change without its old item/);

@@ -92,7 +92,7 @@ describe("verifying a table's point-in-time recovery data", () => {
     ]);
   });
 
-  it("protects what it reads from garbage collection, and a second request joins the running one", async () => {
+  it("keeps the files it reads from being garbage collected, and a second request returns the verification already running", async () => {
     const node = await startNode({ garbagePollMs: 1_000 });
     const { verifications, archiver } = node.database.backup;
     const resume = stallOnce(node);

@@ -95,7 +95,7 @@ describe.each([
     expectLimit(busy([0, 400, 0]).run(10, [0, 0, 400]));
   });
 
-  it("is enforced with each node's last share while the coordinating node is unreachable", () => {
+  it("is still enforced while the coordinating node is unreachable, as each node keeps its last assigned share", () => {
     const nodes = busy([0, 300, 30]);
     nodes.delayMs = () => undefined;
     expectLimit(nodes.run(20, [0, 300, 30]));
@@ -109,12 +109,15 @@ describe.each([
     expectLimit(nodes.run(3, [0, 200, 200]));
   });
 
-  it.each(["restarts", "is replaced"])("allows no extra burst when the coordinating node %s", (change) => {
-    const nodes = busy([0, 200, 200]);
-    if (change === "restarts") nodes.exchanges[0] = nodes.started(0);
-    else nodes.keeper = 2;
-    expectLimit(nodes.run(10, [0, 200, 200]));
-  });
+  it.each(["restarts", "is replaced"])(
+    "is not exceeded when the node that assigns the shares %s",
+    (change) => {
+      const nodes = busy([0, 200, 200]);
+      if (change === "restarts") nodes.exchanges[0] = nodes.started(0);
+      else nodes.keeper = 2;
+      expectLimit(nodes.run(10, [0, 200, 200]));
+    },
+  );
 
   it("admits the higher rate once it is raised", () => {
     const nodes = busy([400, 400, 400]);
@@ -132,7 +135,7 @@ it("one node can use all the burst capacity that a table has saved across the cl
   expect(Math.abs(admitted * 10 - 4_000)).toBeLessThan(1_200);
 });
 
-it("a node admits a batch of requests before it has been given its share of a table's throughput limit", () => {
+it("a node that has not yet been assigned its share of a table's throughput limit does not throttle the first 25 requests", () => {
   const nodes = new Nodes(12, 100);
   expect(Array.from({ length: 25 }, () => nodes.request(5))).not.toContain(0);
 });

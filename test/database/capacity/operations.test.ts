@@ -56,7 +56,7 @@ async function untilThrottled(node: SingleNode, operation: string, input: object
   throw new Error(`${operation} was never throttled`);
 }
 
-describe("an on-demand maximum of 24 units", () => {
+describe("an on-demand table limited to 24 capacity units per second", () => {
   const Key = key("a");
   const select = { Statement: "SELECT * FROM Things WHERE pk = 'a'" };
   const update = { Statement: "UPDATE Things SET n = 1 WHERE pk = 'a'" };
@@ -105,7 +105,7 @@ describe("an on-demand maximum of 24 units", () => {
     },
   );
 
-  it("limits concurrent requests, writes nothing when it throttles, and is removed by UpdateTable", async () => {
+  it("stores only 24 of 60 concurrent writes, and accepts them all once UpdateTable removes the limit", async () => {
     const node = await nodeWith(maxima(24, 24));
     await Promise.allSettled(range(60).map((i) => node.run("PutItem", put(item(i)))));
     expect((await node.run("Scan", { TableName })).Count).toBe(24);
@@ -130,7 +130,7 @@ describe("throttled batches", () => {
     );
   });
 
-  it("are, on a retry, either admitted whole or failed with an unknown outcome, never partly unprocessed", async () => {
+  it("never return unprocessed items if the request is a retry: it either runs in full or fails with an unknown outcome", async () => {
     const node = await nodeWith(maxima(2, 6));
     const batch = { RequestItems: { Free: writes, Things: writes } };
     expect((await node.run("BatchWriteItem", batch, RETRY)).UnprocessedItems).toEqual({});
@@ -219,7 +219,7 @@ describe("a global index", () => {
     });
   });
 
-  it("has its own throttling message for provisioned writes", async () => {
+  it("that exceeds its provisioned write capacity makes PutItem fail with a throttling error that names the index", async () => {
     const table = { BillingMode: "PROVISIONED", ...provisioned(100) };
     const node = await nodeWith(table, { enforceProvisioned: true, index: provisioned(1) });
     await node.run("PutItem", put({ ...item("a", 350), color: { S: "red" } }));

@@ -134,7 +134,7 @@ describe("the DynamoDB operations in the AWS SDK", () => {
   });
 });
 
-describe.each(BUILT)("the parameters of %s", (operation) => {
+describe.each(BUILT)("the request parameters of the operation %s", (operation) => {
   it("are tested with sample requests that are valid and give the same result every time", async () => {
     for (const sample of samplesWith(operation, [])) {
       const { error, observed } = await outcomeOf(sample);
@@ -145,7 +145,7 @@ describe.each(BUILT)("the parameters of %s", (operation) => {
     }
   });
 
-  it("work, are refused or have no effect, as the compatibility page says", async () => {
+  it("each behave as the DynamoDB compatibility page documents them: supported, refused or ignored", async () => {
     const { named, refused, withoutEffect } = documented(operation);
     const [found, said]: Json[] = [{}, {}];
     const paths = pathsOf(operation, SDK_REQUESTS.get(operation)!);

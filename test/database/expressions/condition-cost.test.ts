@@ -35,7 +35,7 @@ it.each(TYPES)(
   },
 );
 
-it("contains() on a list counts the keys of the map it looks for once, not once per list element", () => {
+it("contains() stays cheap when it searches a list for a map: it enumerates the map's keys once, not once per list element", () => {
   const ownKeys = vi.fn(Reflect.ownKeys);
   const part = { L: [{ M: { m: { M: new Proxy<Item>({ x: { N: "1" } }, { ownKeys }) } } }] };
   expect(contains({ L: Array(100).fill({ L: [{ M: { m: { M: {} } } }] }) }, part)).toBe(false);
@@ -43,7 +43,7 @@ it("contains() on a list counts the keys of the map it looks for once, not once 
 });
 
 it.each(["bcd", "acd", "bde", "bce"])(
-  "contains() compares a set with the sets in a list without copying it (members: %s)",
+  "contains() searches a list for a set without making a copy of the set (members: %s)",
   (members) => {
     const SS = [...members];
     const iterate = vi.fn(() => SS.values());

@@ -151,7 +151,7 @@ describe("legacy KeyConditions", () => {
       },
       "One or more parameter values were invalid: ComparisonOperator BEGINS_WITH is not valid for N AttributeValue type",
     ],
-  ])("refuse %j with the message: %s", (conditions, message) => {
+  ])("are refused if invalid: %j, with the message: %s", (conditions, message) => {
     expect(refusal(() => keyConditionOf(keyTermsFromConditions(conditions), schema))).toBe(message);
   });
 });

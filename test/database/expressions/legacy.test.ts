@@ -112,7 +112,7 @@ describe("the legacy Expected parameter", () => {
       "ComparisonOperator CONTAINS is not valid for L AttributeValue type",
     ],
     [{ Value: { SS: [] } }, "An string set  may not be empty"],
-  ])("refuses %j", (condition, message) => {
+  ])("is refused if its condition is invalid: %j", (condition, message) => {
     expect(refusal(() => expected({ a: condition }))).toBe(INVALID + message);
   });
 
@@ -161,7 +161,7 @@ describe("AttributeUpdates", () => {
     });
   });
 
-  it("creates a missing item if it is empty, but not if it has only DELETE actions", () => {
+  it("on a missing item creates the item if there are no actions, but not if there are only DELETE actions", () => {
     const key: Item = { pk: { S: "k" } };
     expect(applyUpdate(updateFromAttributeUpdates({}), undefined, key).item).toEqual(key);
     expect(
@@ -180,7 +180,7 @@ describe("AttributeUpdates", () => {
     ],
     [{ Action: "ADD", Value: { S: "1" } }, `${INVALID}ADD action is not supported for the type S`],
     [{ Value: { NS: [] } }, `${INVALID}An number set  may not be empty`],
-  ])("refuses %j", (update, message) => {
+  ])("refuses an invalid action: %j", (update, message) => {
     expect(refusal(() => updateFromAttributeUpdates({ a: update }))).toBe(message);
   });
 

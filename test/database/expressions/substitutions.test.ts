@@ -89,7 +89,7 @@ describe("expression attribute names and values", () => {
     expect(refusal(() => substitutions.assertAllUsed())).toBe("accepted");
   });
 
-  it("give the same expression when already validated ones are reused without validation", () => {
+  it("are substituted into an expression the same way when validation is skipped because they were validated before", () => {
     const checked = new Substitutions({ "#a": "a" }, { ":v": { N: "1.0" } });
     const trusted = Substitutions.trusted(checked.names, checked.values);
     const expression = parseCondition("#a = :v AND size(b) BETWEEN :v AND c", "ConditionExpression");

@@ -115,16 +115,16 @@ describe("updating an item", () => {
   it.each<[what: string, text: string, before: Item, after: Item, values?: Record<string, unknown>]>([
     ["sets and replaces", "SET a = :v, b = :v", { a: n(5) }, { a: n(1), b: n(1) }, { ":v": n(1) }],
     [
-      "sees only the old item on the right",
+      "evaluates right-hand sides against the old item",
       "REMOVE c SET a = b, b = a",
       { a: n(1), b: n(2), c: n(3) },
       { a: n(2), b: n(1) },
     ],
-    ["copies what it removes", "REMOVE a SET b = a", { a: n(1) }, { b: n(1) }],
+    ["can copy an attribute that it also removes", "REMOVE a SET b = a", { a: n(1) }, { b: n(1) }],
     ["adds and subtracts", "SET a = a + :v, b = :v - a", { a: n(5) }, { a: n(7), b: n(-3) }, { ":v": n(2) }],
     ["adds in parentheses", "SET a = (a + :v), b = (:v)", { a: n(5) }, { a: n(7), b: n(2) }, { ":v": n(2) }],
     [
-      "adds to what may not exist",
+      "adds to a default value if the number is missing",
       "SET a = if_not_exists(a, :zero) + :v",
       {},
       { a: n(2) },
@@ -145,7 +145,7 @@ describe("updating an item", () => {
     ],
     ["appends lists", "SET a = list_append(a, :v)", { a: list(1) }, { a: list(1, 2) }, { ":v": list(2) }],
     [
-      "appends to what may not exist",
+      "appends to a default value if the list is missing",
       "SET a = list_append(if_not_exists(a, :empty), :v)",
       {},
       { a: list(2) },
@@ -159,7 +159,7 @@ describe("updating an item", () => {
       { ":v": n(1) },
     ],
     [
-      "keeps siblings",
+      "leaves a map's other fields unchanged",
       "SET a.b = :v REMOVE a.c",
       { a: { M: { c: n(1), d: n(2) } } },
       { a: { M: { d: n(2), b: n(9) } } },
@@ -182,13 +182,13 @@ describe("updating an item", () => {
     ],
     ["removes several elements", "REMOVE a[0], a[2], a[9]", { a: list(1, 2, 3, 4) }, { a: list(2, 4) }],
     [
-      "leaves empty documents",
+      "keeps maps and lists that become empty",
       "REMOVE a.b, c[0]",
       { a: { M: { b: n(1) } }, c: list(1) },
       { a: { M: {} }, c: list() },
     ],
     [
-      "ignores removals of missing leaves",
+      "ignores the removal of fields and elements that do not exist",
       "REMOVE a.y, b[7], c",
       { a: { M: {} }, b: list(1) },
       { a: { M: {} }, b: list(1) },
@@ -201,7 +201,7 @@ describe("updating an item", () => {
       { ":v": n(2) },
     ],
     [
-      "unites sets",
+      "adds members to sets",
       "ADD a :v, b :v",
       { a: { SS: ["x", "y"] } },
       { a: { SS: ["x", "y", "z"] }, b: { SS: ["y", "z"] } },
@@ -228,7 +228,7 @@ describe("updating an item", () => {
       { a: { M: { n: n(2) } }, l: list(3) },
       { ":v": n(2) },
     ],
-  ])("%s (update expression: %s)", (_what, text, before, after, values) => {
+  ])("produces the expected item: %s (update expression: %s)", (_what, text, before, after, values) => {
     const item = { ...key, ...before };
     const copy = structuredClone(item);
     expect(update(text, item, { ...(values && { values }) }).item).toEqual({ ...key, ...after });
@@ -272,7 +272,7 @@ describe("updating an item", () => {
       "Number overflow. Attempting to store a number with magnitude larger than supported range",
       { ":v": { N: "1e50" } },
     ],
-  ])("refuses %s", (text, message, values) => {
+  ])("fails if the expression cannot be applied to the item: %s", (text, message, values) => {
     const item = { ...key, s: { S: "a" }, l: list(1), m: { M: {} }, n: { N: "0.1" } };
     expect(refusal(() => update(text, item, { ...(values && { values }) }))).toBe(message);
   });
@@ -333,7 +333,7 @@ describe("the attributes returned for UPDATED_OLD and UPDATED_NEW", () => {
     expect(shown("REMOVE d")).toEqual([{ d: { S: "cat" } }, undefined]);
   });
 
-  it("are picked by the list indexes in the expression even if elements have shifted, as in DynamoDB", () => {
+  it("hold whichever list element is at the index that the expression names, even after a REMOVE shifts the list, as in DynamoDB", () => {
     expect(shown("SET a.c[100] = :v", { ":v": n(9) })).toEqual([undefined, undefined]);
     expect(shown("REMOVE a.c[1]")).toEqual([{ a: { M: { c: list(2) } } }, { a: { M: { c: list(3) } } }]);
     expect(shown("REMOVE a.c[1], a.c[3]")[0]).toEqual({ a: { M: { c: list(2) } } });

@@ -89,7 +89,7 @@ it("a transaction is canceled if its conditions would parse too many attribute v
   await node.run("TransactWriteItems", deleting(2, parsing));
 });
 
-it("a transaction that checks 4 MB of strings full of commas stays within the CPU work limit", async () => {
+it("the CPU work limit does not mistake commas in strings for separate values, so a transaction can check 4 MB of such strings", async () => {
   const node = await withValue(10, { S: "a,".repeat(200_000) });
   const check = { TableName, ConditionExpression: "NOT contains(a, id)" };
   const TransactItems = range(10).map((i) => ({ ConditionCheck: { ...check, Key: keyOf(i) } }));

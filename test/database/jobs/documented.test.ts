@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { SingleNode } from "../../support/single-node.js";
 
 it.each(["database/jobs/README.md", "docs/runbooks/CoveyJobFailing.md"])(
-  "the table in %s lists exactly the background jobs that a node runs",
+  "the documentation in %s lists exactly the background jobs that a node runs",
   (path) => {
     const firstCells = readFileSync(path, "utf8").match(/^\| `[^|]+/gm)!;
     const listed = firstCells.join("").match(/[\w-]+/g)!;

@@ -104,7 +104,7 @@ describe("the TTL deletion job", () => {
     expect(await left()).toEqual([]);
   });
 
-  it("leaves a partition that throttles its deletions until the next pass", async () => {
+  it("skips a partition that throttles its deletions, and returns to it in the next pass", async () => {
     for (let id = 0; id < 300; id++) await put(id, { N: String(nowSecond - 1) });
     let refused = 0;
     node.partitions.intercept = (kind, partition) => {

@@ -83,7 +83,7 @@ describe("the job that trims old stream records", () => {
     expect(await valuesLeft()).toEqual([]);
   });
 
-  it("reports a corrupt read to the affected replica, and continues with the other partitions", async () => {
+  it("notifies a replica when reading its storage hits corruption, and goes on to trim the other partitions", async () => {
     for (const pk of ["a", "b", "c", "d", "e", "f"]) await client.put("Things", pk);
     client.node.clock.advance(25 * HOUR_MS);
     const { partitions } = client.node;

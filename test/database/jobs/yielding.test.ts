@@ -20,7 +20,7 @@ beforeEach(async () => {
 });
 afterEach(() => node.database.stop());
 
-test("requests for items make background work yield, but waiting for a table does not", async () => {
+test("GetItem counts as client load that throttles background work, but DescribeTable does not", async () => {
   const { background } = node.jobContext;
   await runFor(node.clock, ACTIVE_MS);
   await node.run("DescribeTable", { TableName: "Things" });
@@ -29,7 +29,7 @@ test("requests for items make background work yield, but waiting for a table doe
   expect(background.isYielding).toBe(true);
 });
 
-test("backfilling an index and sweeping a deleted table run as background steps", async () => {
+test("backfilling an index and removing a deleted table's rows both go through the background work throttle", async () => {
   const index = {
     IndexName: "byColor",
     KeySchema: [{ AttributeName: "color", KeyType: "HASH" }],

@@ -118,39 +118,42 @@ const WRITES: readonly [string, object][] = [
   ["ExecuteTransaction", { ClientRequestToken: "t", TransactStatements: [{ Statement: INSERT }] }],
 ];
 
-describe.each(["pk:S", "id:N"])("after a table with the key %s was replaced", (key) => {
-  let stale: ReturnType<typeof staleCoordinator>;
+describe.each(["pk:S", "id:N"])(
+  "on a node that has not yet learned that a table with the key %s was deleted and recreated",
+  (key) => {
+    let stale: ReturnType<typeof staleCoordinator>;
 
-  beforeEach(async () => {
-    await createTable(node, TableName, key);
-    stale = staleCoordinator();
-  });
+    beforeEach(async () => {
+      await createTable(node, TableName, key);
+      stale = staleCoordinator();
+    });
 
-  test.each(READS)("%s reads the new table (%#)", async (operation, input) => {
-    await recreate();
-    // These first attempts fill the row cache with misses for the old table.
-    isSystemGroupDown = true;
-    for (let i = 0; i < 2 && operation !== "DescribeTable"; i++)
-      expect(JSON.stringify(await stale(operation, input).catch(String))).toContain("no majority");
-    isSystemGroupDown = false;
-    expect(await stale(operation, input)).toEqual(await node.run(operation, input));
-  });
+    test.each(READS)("%s reads the new table (%#)", async (operation, input) => {
+      await recreate();
+      // These first attempts fill the row cache with misses for the old table.
+      isSystemGroupDown = true;
+      for (let i = 0; i < 2 && operation !== "DescribeTable"; i++)
+        expect(JSON.stringify(await stale(operation, input).catch(String))).toContain("no majority");
+      isSystemGroupDown = false;
+      expect(await stale(operation, input)).toEqual(await node.run(operation, input));
+    });
 
-  test.each(WRITES)("%s writes to the new table", async (operation, input) => {
-    await recreate();
-    await stale(operation, input);
-    expect(await node.run("GetItem", { TableName, Key: Other })).toEqual({ Item: Other });
-  });
+    test.each(WRITES)("%s writes to the new table", async (operation, input) => {
+      await recreate();
+      await stale(operation, input);
+      expect(await node.run("GetItem", { TableName, Key: Other })).toEqual({ Item: Other });
+    });
 
-  test("a retry gets the result of the attempt that wrote to the new table", async () => {
-    await recreate();
-    const input = { TableName, Item: Key, ReturnValues: "ALL_OLD" };
-    await node.run("PutItem", input, { operationId: "x" });
-    expect(await stale("PutItem", input, { operationId: "x", retry: true })).toEqual({ Attributes: Item });
-  });
-});
+    test("a retried PutItem returns the result of its first attempt, which wrote to the new table", async () => {
+      await recreate();
+      const input = { TableName, Item: Key, ReturnValues: "ALL_OLD" };
+      await node.run("PutItem", input, { operationId: "x" });
+      expect(await stale("PutItem", input, { operationId: "x", retry: true })).toEqual({ Attributes: Item });
+    });
+  },
+);
 
-test("requests for a table that has not changed need no refresh", async () => {
+test("requests for a table whose definition has not changed do not refresh the node's table catalog", async () => {
   await createTable(node, TableName, "pk:S");
   const stale = staleCoordinator();
   for (const [operation, input] of [...READS.slice(0, -1), ...WRITES.slice(0, 4)])
@@ -161,7 +164,7 @@ test("requests for a table that has not changed need no refresh", async () => {
   expect(refreshes).toBe(0);
 });
 
-test("a batch does not repeat its writes to other tables", async () => {
+test("a batch that finds one of its tables was recreated retries that table's write, but not those to other tables", async () => {
   await createTable(node, TableName, "pk:S");
   await createTable(node, "others", "pk:S");
   const stale = staleCoordinator();
@@ -175,7 +178,7 @@ test("a batch does not repeat its writes to other tables", async () => {
   expect(writes).toBe(3);
 });
 
-test("the stream of a deleted table is not found", async () => {
+test("a node with a stale table catalog still reports that a deleted table's stream does not exist", async () => {
   await createTable(node, TableName, "pk:S", { request: STREAM });
   const { LatestStreamArn: StreamArn } = (await node.run("DescribeTable", { TableName })).Table;
   const [{ ShardId }] = (await node.run("DescribeStream", { StreamArn })).StreamDescription.Shards;
@@ -187,7 +190,7 @@ test("the stream of a deleted table is not found", async () => {
   await expect(second("GetShardIterator", latest)).rejects.toThrow("Stream does not exist");
 });
 
-describe("after a global index was deleted", () => {
+describe("on a node that has not yet learned that a global index was deleted", () => {
   const indexes = () => node.tables.usable(TableName).derived!.globalIndexes.map(({ state }) => state);
   let stale: ReturnType<typeof staleCoordinator>;
 
@@ -201,11 +204,11 @@ describe("after a global index was deleted", () => {
     await expect.poll(indexes, { interval: 1 }).toEqual([]);
   });
 
-  test("its key does not restrict writes", async () => {
+  test("PutItem accepts a value whose type the deleted index's key would not allow", async () => {
     expect(await stale("PutItem", { TableName, Item: { ...Key, color: { N: "1" } } })).toEqual({});
   });
 
-  test("a read finds the new index of the same name", async () => {
+  test("a Scan reads the new index that was created with the same name", async () => {
     await node.run("UpdateTable", {
       TableName,
       AttributeDefinitions: [{ AttributeName: "color", AttributeType: "S" }],
@@ -218,7 +221,7 @@ describe("after a global index was deleted", () => {
   });
 });
 
-test("describing a table waits for the catalog and the caller's access key concurrently", async () => {
+test("ListTables saves a round trip by refreshing the node's table catalog while it checks that the caller's key is still valid", async () => {
   const confirm = vi.fn(() => undefined);
   const response = staleCoordinator()(
     "ListTables",

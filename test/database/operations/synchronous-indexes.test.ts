@@ -93,7 +93,7 @@ describe("a write to a table whose global indexes are updated synchronously", ()
     ["BatchExecuteStatement", "many items", { Statements: MANY.map(insert) }, 1, 25],
     ["ExecuteTransaction", "several partitions", { TransactStatements: MANY.map(insert) }, 1, 25],
   ])(
-    "responds only after the index is updated, and waits only once: %s with %s",
+    "responds only after the index is updated, with a single wait for the whole request: %s with %s",
     async (operation, _, input, red, green) => {
       await start("synchronous");
       await put("a", "red");
@@ -119,7 +119,7 @@ describe("a write to a table whose global indexes are updated synchronously", ()
     expect(await count("red")).toBe(0);
   });
 
-  it("waits for the index update of an earlier write, even if it is itself a no-op or a retry", async () => {
+  it("waits for an earlier write's pending index update if it repeats that write and so changes nothing itself", async () => {
     await start("synchronous");
     const release = hold();
     const transaction = { TransactItems: puts(MANY), ClientRequestToken: "token" };

@@ -84,7 +84,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       `${ONE}${INVALID}Value must be provided when Exists is true for Attribute: a`,
     ],
   ],
-  "errors from a read, a table or an item have no count of validation errors": [
+  "errors from reads and from key schema checks do not start with the count of validation errors": [
     ["GetItem", { Key: { pk: { N: "b" } } }, "The parameter cannot be converted to a numeric value: b"],
     [
       "Query",
@@ -98,20 +98,21 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
     ],
     ["PutItem", { Item: { v: { S: "a" } } }, `${INVALID}Missing the key pk in the item`],
   ],
-  "a write lists only the violated constraints of one validation step": [
-    ["PutItem", { ...item, TableName: "", ReturnConsumedCapacity: "X" }, `${ONE}${EMPTY_TABLE_NAME}`],
+  "a write with several invalid parameters reports only the errors of the first validation stage that fails":
     [
-      "PutItem",
-      { ...item, TableName: "a!", ReturnConsumedCapacity: "X" },
-      `2 validation errors detected: ${badName("a!", TOO_SHORT)}; ${CAPACITY}`,
+      ["PutItem", { ...item, TableName: "", ReturnConsumedCapacity: "X" }, `${ONE}${EMPTY_TABLE_NAME}`],
+      [
+        "PutItem",
+        { ...item, TableName: "a!", ReturnConsumedCapacity: "X" },
+        `2 validation errors detected: ${badName("a!", TOO_SHORT)}; ${CAPACITY}`,
+      ],
+      [
+        "DeleteItem",
+        { ...key, ReturnValues: "X", ReturnItemCollectionMetrics: "X", ReturnConsumedCapacity: "X" },
+        `3 validation errors detected: ${CAPACITY}; ${RETURN_VALUES}; ${METRICS}`,
+      ],
     ],
-    [
-      "DeleteItem",
-      { ...key, ReturnValues: "X", ReturnItemCollectionMetrics: "X", ReturnConsumedCapacity: "X" },
-      `3 validation errors detected: ${CAPACITY}; ${RETURN_VALUES}; ${METRICS}`,
-    ],
-  ],
-  "UpdateItem reports one invalid enum": [
+  "UpdateItem with several invalid enum parameters reports only one of them": [
     ["UpdateItem", { ...key, ReturnValues: "X", ReturnConsumedCapacity: "X" }, `${ONE}${RETURN_VALUES}`],
     [
       "UpdateItem",
@@ -161,7 +162,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       "Attribute name is too large, must be less than 65536 bytes",
     ],
   ],
-  "paths have at most 32 levels": [
+  "an attribute path with more than 32 levels is refused": [
     [
       "GetItem",
       { ...key, ProjectionExpression: path(33) },
@@ -173,7 +174,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       `${ONE}Invalid ConditionExpression: The document path has too many nesting levels; nesting levels: 34`,
     ],
   ],
-  "ConditionalOperator needs conditions to join": [
+  "ConditionalOperator is refused unless it is AND or OR and joins at least two conditions": [
     ["PutItem", { ...item, Expected: {}, ConditionalOperator: "AND" }, `${ONE}${NO_FILTER}`],
     [
       "PutItem",
@@ -187,7 +188,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       "Value 'XOR' at 'conditionalOperator' failed to satisfy constraint: Member must satisfy enum value set: [AND, OR]",
     ],
   ],
-  "numbers have a range, whatever their exponent": [
+  "a number whose exponent is out of range is refused, even if the number is zero": [
     [
       "PutItem",
       { Item: { ...pk, v: { N: "0e126" } } },
@@ -204,7 +205,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       `${ONE}Number overflow. Attempting to store a number with magnitude larger than supported range`,
     ],
   ],
-  "an update's values must fit in an item, even if none is stored": [
+  "UpdateItem refuses expression values over the item size limit, even if they would not be stored": [
     [
       "UpdateItem",
       {
@@ -225,7 +226,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       TOO_BIG,
     ],
   ],
-  "Query and Scan look at filters before Select, and at both before keys": [
+  "Query and Scan validate filters first, then Select, then keys": [
     [
       "Scan",
       { FilterExpression: "", Select: "X", ...startingAt({ pk: { N: "b" } }) },
@@ -269,7 +270,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       `2 validation errors detected: Value at 'Limit' failed to satisfy constraint: Member must have value greater than or equal to 1; ${EMPTY_TABLE_NAME}`,
     ],
   ],
-  "key conditions fit the key": [
+  "Query refuses key conditions or an ExclusiveStartKey that do not fit the key schema": [
     [
       "Query",
       {
@@ -294,7 +295,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       "The provided exclusive start key is invalid: ExclusiveStartKey: {pk=AttributeValue: {S:a}}",
     ],
   ],
-  "batches with an invalid table name or no tables": [
+  "a batch with an invalid table name or no tables is refused": [
     [
       "BatchGetItem",
       { RequestItems: { "bad!": { Keys: [pk] } }, ReturnConsumedCapacity: "X" },
@@ -311,7 +312,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       `${ONE}Value at 'RequestItems' failed to satisfy constraint: Member must have length greater than or equal to 1`,
     ],
   ],
-  "names are measured in characters, except table names in table operations": [
+  "table name length is counted in characters, except by DescribeTable and DeleteTable": [
     ["PutItem", { ...item, TableName: emoji.repeat(2) }, `${ONE}${badName(emoji.repeat(2), TOO_SHORT)}`],
     ["GetItem", { ...key, TableName: emoji.repeat(128) }, `${ONE}${badName(emoji.repeat(128), PATTERN)}`],
     [
@@ -333,7 +334,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
   ],
 };
 
-describe("DynamoDB's wording as of mid-2026", () => {
+describe("validation errors match DynamoDB's as of mid-2026", () => {
   const node = new SingleNode();
   beforeAll(async () => {
     await createTable(node, "Plain", "pk:S");

@@ -41,7 +41,7 @@ describe("storage keys", () => {
     );
   });
 
-  it("fall only within the key ranges of their own table and their own partition key hash", () => {
+  it("of an item are covered by the scan ranges for its table and its partition key's hash, and not by other ranges", () => {
     fc.assert(
       fc.property(address, uint32, uint32, (item, a, b) => {
         const [first, last] = a < b ? [a, b] : [b, a];

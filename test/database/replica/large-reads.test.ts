@@ -24,7 +24,7 @@ async function nodeWithItems(count: number, bytes: number): Promise<SingleNode> 
 
 afterEach(() => vi.restoreAllMocks());
 
-it("a Scan with a high Limit over large items fetches few more rows from storage than fit in a 1 MB page", async () => {
+it("a Scan with a Limit of 2,000 fetches only 100 rows from storage when about 50 large items fill its 1 MB page", async () => {
   const node = await nodeWithItems(300, 20_000);
   const scan = vi.spyOn(MemoryStore.prototype, "scan");
   const { ScannedCount } = await node.run("Scan", { TableName, Limit: 2_000, ConsistentRead: true });
@@ -56,7 +56,7 @@ it.each([
   ["Query", { ...QUERY, Select: "COUNT" }],
   ["ExecuteStatement", { Statement: "SELECT sk FROM Things" }],
 ])(
-  "%s reports all the bytes that it read to admission control, even if it returns few",
+  "a read (%s) reports all the bytes that it scanned to admission control, even if its response is small",
   async (operation, input) => {
     const node = await nodeWithItems(10, 20_000);
     const work = { readBytes: 0 };
@@ -65,7 +65,7 @@ it.each([
   },
 );
 
-it("a short task gets its turn on the CPU before a long task that started earlier has finished", async () => {
+it("CPU time slicing lets a short task run before a long task that started earlier has finished", async () => {
   const clock = new ManualClock();
   const slice = new TimeSlice(clock);
   const steps: string[] = [];

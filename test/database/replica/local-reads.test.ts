@@ -35,15 +35,18 @@ describe("a node's in-memory row cache", () => {
     ["Query", "backwards", { ...QUERY, ScanIndexForward: false, Limit: 3, ExclusiveStartKey: keyOf(9) }],
     ["Query", "of a local index", { ...QUERY, IndexName: "local", Select: "ALL_ATTRIBUTES" }],
     ["Query", "of a global index", { ...QUERY, IndexName: "global", ProjectionExpression: "sk" }],
-  ])("serves a repeated %s %s without a replica read or decryption", async (operation, _, input) => {
-    const node = await nodeWithItems();
-    const first = await node.run(operation, input);
-    const spies = [vi.spyOn(node.partitions, "read"), vi.spyOn(ValueKey.prototype, "open")];
-    expect(await node.run(operation, input)).toEqual(first);
-    for (const spy of spies) expect(spy).not.toHaveBeenCalled();
-  });
+  ])(
+    "serves a repeated read without contacting a replica or decrypting again: %s %s",
+    async (operation, _, input) => {
+      const node = await nodeWithItems();
+      const first = await node.run(operation, input);
+      const spies = [vi.spyOn(node.partitions, "read"), vi.spyOn(ValueKey.prototype, "open")];
+      expect(await node.run(operation, input)).toEqual(first);
+      for (const spy of spies) expect(spy).not.toHaveBeenCalled();
+    },
+  );
 
-  it("lets a write replace an item that this node encrypted without decrypting it", async () => {
+  it("lets PutItem overwrite an item that this node wrote earlier without decrypting the old item", async () => {
     const node = await nodeWithItems();
     const open = vi.spyOn(ValueKey.prototype, "open");
     await node.run("PutItem", { TableName, Item: itemOf(1, "new") });

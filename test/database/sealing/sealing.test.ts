@@ -167,7 +167,7 @@ describe("encryption key rotation", () => {
     expect(await node.run("GetItem", { TableName, Key: keyOf("a") })).toEqual({ Item: itemOf("a") });
   });
 
-  it("of the cluster secret makes no per-table metadata request if the table keys are already rewrapped", async () => {
+  it("refreshes cluster metadata only once, and re-encrypts nothing, if all table keys already use the current cluster secret", async () => {
     const refresh = vi.spyOn(node.group, "refresh");
     expect(await rotation.rewrap()).toBe(0);
     expect(refresh).toHaveBeenCalledOnce();
@@ -221,7 +221,7 @@ describe("a node", () => {
     expect(await evaluate(other, encodeCommand(update("b")))).toBe("write");
   });
 
-  it("that does not know a table says unavailable if it is new, not found if deleted, yet finishes its transactions", async () => {
+  it("that does not know a table fails reads as unavailable if it may be new, or not found if deleted, but completes prepared transactions", async () => {
     const gone = { byId: () => undefined, hasIssued: () => true };
     await expect(read({ ...gone, hasIssued: () => false }, "a")).rejects.toMatchObject({
       code: "ServiceUnavailable",
@@ -250,7 +250,7 @@ describe("an encrypted row on disk", () => {
           .get(rowKey("b"))
           .then((other) => node.partitions.rewrite(rowKey("a"), () => other!)),
     ],
-  ])("is refused as tampered with if it is replaced by a row %s", async (_, alter) => {
+  ])("fails its integrity check if an attacker replaces it with a row %s", async (_, alter) => {
     await put("b");
     await alter();
     for (const operation of ["GetItem", "UpdateItem", "Scan"])
@@ -259,7 +259,7 @@ describe("an encrypted row on disk", () => {
     expect(await rotation.reseal(TableName, undefined, 1)).toMatchObject({ resealed: 3, unreadable: 1 });
   });
 
-  it("that was tampered with makes a committed transaction postpone its write instead of skipping it", async () => {
+  it("that was tampered with delays a committed transaction's write to it until the row is intact again", async () => {
     const finish = await prepare("a");
     await flip("a");
     expect(await evaluate(node.tables, finish)).toBe("tooEarly");
@@ -268,7 +268,7 @@ describe("an encrypted row on disk", () => {
   });
 });
 
-it("encryption keeps the bits of a key's hash that select the partition, and scrambles the others uniformly", () => {
+it("encryption at rest keeps each item in the same partition, but uniformly scrambles the remaining bits of its key's hash", () => {
   const counts = new Array<number>(8).fill(0);
   let same = 0;
   for (let i = 0; i < 4_000; i++) {
@@ -281,7 +281,7 @@ it("encryption keeps the bits of a key's hash that select the partition, and scr
   expect(Math.min(...counts)).toBeGreaterThan(420);
 });
 
-it("with encryption, write commands are masked and a transaction's request hash differs from the plain one", async () => {
+it("with encryption at rest, the checksums of write commands and the hashes of transactions are masked so as not to reveal item data", async () => {
   const sent = async (encryptAtRest: boolean) => {
     await start(encryptAtRest);
     const write = vi.spyOn(node.partitions, "write");

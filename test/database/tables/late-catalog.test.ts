@@ -67,7 +67,7 @@ function stallCatalog(): () => void {
   };
 }
 
-test("a lagging copy of the catalog never shows a change without the earlier ones", async () => {
+test("a node whose copy of the table catalog lags sees the changes in the order they were committed", async () => {
   const tag = (Key: string) =>
     run(n2, "TagResource", {
       ResourceArn: `arn:aws:dynamodb:us-east-1:000000000000:table/${TableName}`,
@@ -130,7 +130,7 @@ test("a slow CreateTable does not bring its table back after it was deleted", as
   expect(await getItem(n2)).toBe("ResourceNotFoundException");
 });
 
-test("UntagResource removes a tag that its node has not heard of yet", async () => {
+test("UntagResource removes a tag that was just added through another node, even if this node's catalog lacks it", async () => {
   const ResourceArn = `arn:aws:dynamodb:us-east-1:000000000000:table/${TableName}`;
   await run(n2, "CreateTable", TABLE);
   await pass(1_000);
@@ -258,7 +258,7 @@ describe.each([
     expect(await getItem(n1)).toEqual({ Item: Key });
   });
 
-  test("answers ListTables and ListStreams only once its copy is complete", async () => {
+  test("responds to ListTables and ListStreams only once its copy is complete", async () => {
     const lists = Promise.all([send(n1, "ListTables", {}), send(n1, "ListStreams", {})]);
     isTransferHeld = false;
     expect(await world.within(30_000, lists)).toMatchObject([

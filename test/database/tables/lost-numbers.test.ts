@@ -13,7 +13,7 @@ import { createTable } from "../../support/tables.js";
 const PARTITIONS = 4;
 const TABLE_KEY = "table/Things";
 
-describe("after the table catalog has lost its newest changes, including a new index", () => {
+describe("after the table catalog was rolled back, losing recent changes such as a new index", () => {
   let node: SingleNode;
   let time: ReturnType<typeof setInterval>;
   const put = (id: number) =>
@@ -79,7 +79,7 @@ describe("after the table catalog has lost its newest changes, including a new i
       expect(Buffer.from(jsonOfRow(node.tables, key, value)).toString()).toContain("size");
   });
 
-  it("a new table gets an id that no lost table could have had", async () => {
+  it("a new table does not reuse an id that may have been assigned before the rollback", async () => {
     const lost = table().id + 1;
     await createTable(node, "Others", "pk:S");
     expect(node.tables.usable("Others").id).toBeGreaterThan(lost);

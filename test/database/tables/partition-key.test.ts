@@ -5,7 +5,7 @@ import { TableKeyring } from "../../../access/sealing/table-keyring.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
 
-it("the partition key cache encrypts a value once, separately for each attribute type and encryption key", async () => {
+it("an encrypted partition key is cached instead of being encrypted again, separately for each attribute type and encryption key", async () => {
   const node = new SingleNode({ partitionCount: 1 });
   await createTable(node, "Things", "pk:S");
   const table = node.tables.usable("Things");

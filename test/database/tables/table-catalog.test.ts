@@ -59,7 +59,7 @@ describe("the table catalog", () => {
     }
   });
 
-  it("after a recovery with data loss, marks only newly added indexes and streams as needing no repair", async () => {
+  it("marks a table as needing no index repair after a disaster recovery only if all its indexes and streams are newer than the recovery", async () => {
     let recovery = 0;
     const tables = new TableCatalog(node.group, () => recovery);
     await Promise.all(["old", "plain"].map((name) => createTable(node, name, "id:S")));

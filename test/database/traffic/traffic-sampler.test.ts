@@ -44,7 +44,7 @@ describe("the traffic sampler", () => {
     },
   );
 
-  it("estimates a key's share of requests correctly even if the key recurs in step with the sampling (H1)", async () => {
+  it("estimates a key's share of the traffic without bias when the key recurs at a fixed interval, every 16th request (H1)", async () => {
     const { sampler, run } = await start();
     run(10, 20_000, 16);
     expect(sampler.report().keys[0]!.reads / 20_000).toBeCloseTo(1 / 16, 1);
@@ -82,7 +82,7 @@ describe("hot key statistics", () => {
     ["ExecuteTransaction", { TransactStatements: [select] }, "reads"],
     ["ExecuteTransaction", { TransactStatements: [remove] }, "writes"],
   ])(
-    "count a request's partition key once, as a read or a write: %s %j",
+    "count each request once for its partition key, as either a read or a write: %s %j",
     async (operation, input, access, index) => {
       const node = new SingleNode();
       await createTable(node, "chat", "id:S n:N", { globalIndexes: ["by_author author:S - ALL"] });

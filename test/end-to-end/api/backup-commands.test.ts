@@ -183,6 +183,9 @@ it.each([
   ["restore nothing", 'there is no table "nothing", and no backup of it'],
   ["restore orders --dry-run", "are for a whole cluster"],
   ["restore --to copy", "--to is for one table"],
-])("the CLI fails with an explanation for: covey %s", async (line, message) => {
-  expect(await covey(old, line)).toMatch(new RegExp(`^error: .*${message}`));
-});
+])(
+  "a backup or restore command with an unknown table or backup, or with conflicting flags, fails and says why: covey %s",
+  async (line, message) => {
+    expect(await covey(old, line)).toMatch(new RegExp(`^error: .*${message}`));
+  },
+);

@@ -274,7 +274,7 @@ const CASES: readonly Case[] = [
   ],
 ];
 
-describe("a real node", () => {
+describe("a running node's DynamoDB HTTP API", () => {
   const nodes = useNodes({ environment: { COVEY_PARTITIONS: "8" } });
   beforeAll(async () => {
     const client = sdkClient(nodes().http[0]!);
@@ -282,21 +282,24 @@ describe("a real node", () => {
     client.destroy();
   });
 
-  it.each(CASES)("refuses %s", async (what, operation, body, error, message) => {
-    // Spread the cases over all nodes.
-    const endpoint = nodes().http[CASES.findIndex(([other]) => other === what) % nodes().count]!;
-    const response = await fetch(endpoint, {
-      method: "POST",
-      headers: signedRequest(operation),
-      body: typeof body === "string" ? body : JSON.stringify(body),
-    });
-    const text = await response.text();
-    const { __type, message: lower, Message } = JSON.parse(text) as Record<string, string | undefined>;
-    expect(response.status).toBe(400);
-    expect(__type?.split("#")[1]).toBe(error);
-    expect(lower ?? Message ?? "").toMatch(message);
-    expect(response.headers.get("x-amzn-requestid")).toMatch(/^\w+/);
-  });
+  it.each(CASES)(
+    "refuses an invalid request with HTTP 400 and the matching DynamoDB error: %s",
+    async (what, operation, body, error, message) => {
+      // Spread the cases over all nodes.
+      const endpoint = nodes().http[CASES.findIndex(([other]) => other === what) % nodes().count]!;
+      const response = await fetch(endpoint, {
+        method: "POST",
+        headers: signedRequest(operation),
+        body: typeof body === "string" ? body : JSON.stringify(body),
+      });
+      const text = await response.text();
+      const { __type, message: lower, Message } = JSON.parse(text) as Record<string, string | undefined>;
+      expect(response.status).toBe(400);
+      expect(__type?.split("#")[1]).toBe(error);
+      expect(lower ?? Message ?? "").toMatch(message);
+      expect(response.headers.get("x-amzn-requestid")).toMatch(/^\w+/);
+    },
+  );
 
   it("has stored no item after all the invalid requests in this file", async () => {
     const client = sdkClient(nodes().http[0]!);

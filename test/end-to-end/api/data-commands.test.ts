@@ -162,13 +162,16 @@ describe("the CLI, on a table with items,", () => {
     ["delete words -1 a", "canceled"],
     ["table list --endpoint ftp://a", "is not a URL"],
     ["table list --endpoint 127.0.0.1:1", "cannot reach http://127.0.0.1:1 "],
-  ])("fails with an explanation and changes nothing for: covey %s", async (line, message) => {
-    const before = await covey("scan words");
-    const error = await covey(line).catch((thrown: unknown) => thrown);
-    expect(error).toBeInstanceOf(CommandError);
-    expect((error as Error).message).toContain(message);
-    expect(await covey("scan words")).toBe(before);
-  });
+  ])(
+    "explains the error and changes nothing if a command has an invalid key, item, name or option: covey %s",
+    async (line, message) => {
+      const before = await covey("scan words");
+      const error = await covey(line).catch((thrown: unknown) => thrown);
+      expect(error).toBeInstanceOf(CommandError);
+      expect((error as Error).message).toContain(message);
+      expect(await covey("scan words")).toBe(before);
+    },
+  );
 });
 
 it("covey scan, query and table empty handle a table whose items span several result pages", async () => {

@@ -115,7 +115,7 @@ describe("the local node that startCovey() starts for an application's tests", (
     expect(await count()).toBe(1);
   });
 
-  it("deletes only the items whose TTL has passed after advanceTime(), and streams the deletions in one shard", async () => {
+  it("expires only the items that are due after advanceTime() moves its clock, and records the TTL deletions in the table's stream", async () => {
     await createExpiring();
     await Promise.all([putExpiring("soon", HOUR_MS), putExpiring("later", 3 * HOUR_MS)]);
     const streams = new DynamoDBStreams(db.config);
@@ -144,9 +144,12 @@ describe("the local node that startCovey() starts for an application's tests", (
     expect(await ids()).toEqual([]);
   });
 
-  it.each([-1, 0.5, NaN, 2 ** 50])("refuses to advance time by %d", async (milliseconds) => {
-    await expect(db.advanceTime(milliseconds)).rejects.toThrow(/milliseconds|100 years/);
-  });
+  it.each([-1, 0.5, NaN, 2 ** 50])(
+    "refuses advanceTime() with an invalid number of milliseconds (%d)",
+    async (milliseconds) => {
+      await expect(db.advanceTime(milliseconds)).rejects.toThrow(/milliseconds|100 years/);
+    },
+  );
 
   it("drops all tables, even protected ones, IAM users, transaction tokens and the clock offset on reset()", async () => {
     const iam = new IAM(db.config);
@@ -211,21 +214,24 @@ describe("the local node that startCovey() starts for an application's tests", (
     await expect(startCovey({ port })).rejects.toThrow(/did not start.*port is in use/);
   });
 
-  it.each(["exits", "is killed"])("stops when the test process %s", async (how) => {
-    const script = `const db = await (await import("${TESTING}")).startCovey(); console.log(db.endpoint);
+  it.each(["exits", "is killed"])(
+    "shuts down when the test process that started it ends (the process %s)",
+    async (how) => {
+      const script = `const db = await (await import("${TESTING}")).startCovey(); console.log(db.endpoint);
       for await (const _ of process.stdin);`;
-    const runner = spawn(process.execPath, ["--input-type=module", "-e", script]);
-    onTestFinished(() => void runner.kill("SIGKILL"));
-    const endpoint = String(await once(runner.stdout, "data")).trim();
-    const isUp = () => fetch(endpoint).then(Boolean, () => false);
-    expect(await isUp()).toBe(true);
+      const runner = spawn(process.execPath, ["--input-type=module", "-e", script]);
+      onTestFinished(() => void runner.kill("SIGKILL"));
+      const endpoint = String(await once(runner.stdout, "data")).trim();
+      const isUp = () => fetch(endpoint).then(Boolean, () => false);
+      expect(await isUp()).toBe(true);
 
-    if (how === "exits") runner.stdin.end();
-    else runner.kill("SIGKILL");
+      if (how === "exits") runner.stdin.end();
+      else runner.kill("SIGKILL");
 
-    await once(runner, "exit");
-    await expect.poll(isUp).toBe(false);
-  });
+      await once(runner, "exit");
+      await expect.poll(isUp).toBe(false);
+    },
+  );
 });
 
 describe("covey dev", () => {

@@ -190,7 +190,7 @@ describe.concurrent("covey migrate", () => {
     ["own", true],
     ["foreign", false],
   ])(
-    "resumes after a crash in CreateTable only if it created the destination table itself (%s table)",
+    "resumes after a crash during CreateTable if it created the destination table, but not if someone else did (%s table)",
     async (name, isOwn) => {
       const { to, create, migrate, values } = await tablesFor(name);
       const dies: Fault = async (operation, input, send) => {

@@ -243,7 +243,7 @@ describe("HTTP, unary gRPC and streaming gRPC", () => {
   });
 
   it.each(REQUESTS.map(([operation, input], i) => ({ i, operation, input })))(
-    "return the same response to request $i, a $operation",
+    "return the same response to the same DynamoDB request (case $i, $operation)",
     async ({ operation, input }) => {
       const responses: unknown[] = [];
       for (const [table, send] of ways) {

@@ -16,7 +16,7 @@ const LOAD_TABLE = "load";
 const READS = 100;
 const KINDS = ["GetItem", "Query", "Scan"] as const;
 
-describe("an eventual read through the node that acknowledged the write", () => {
+describe("an eventually consistent read through the node that acknowledged the write", () => {
   const nodes = useNodes({ environment: { COVEY_PARTITIONS: "16" } });
   beforeAll(async () => {
     for (const table of [TABLE, LOAD_TABLE]) await createMessageTable(nodes().http[0]!, table);
@@ -57,7 +57,7 @@ describe("an eventual read through the node that acknowledged the write", () => 
     expect(misses).toEqual({ getItem: 0, scan: 0 });
   });
 
-  it("is compared with a read through another node, which misses the write less than 25% of the time", async () => {
+  it("has a control case: the same read through a different node may miss the write, but does so less than 25% of the time", async () => {
     const misses = await missed("GetItem", 0, 2, READS);
     console.log(
       `${misses} of ${READS} eventual reads through another node missed the write just before them`,

@@ -60,7 +60,7 @@ it("loading the sample data again restores deleted items, and keeps items that t
   );
 });
 
-it("the demo traffic generator has a hot key, writes to every sample table, and adds chat messages but no carts", async () => {
+it("the demo traffic generator writes to every sample table, sends over 20% of its requests to one key, and keeps fixed-size tables from growing", async () => {
   const counts = () => Promise.all(ALL.map(async (table) => (await select(`SELECT * FROM ${table}`)).length));
   const [chat, leaderboard, carts] = await counts();
   const isWritten = (sent: string[], table: string) =>

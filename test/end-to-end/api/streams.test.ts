@@ -33,7 +33,7 @@ class Seen {
   }
 }
 
-describe("a stream on three nodes", () => {
+describe("a table's change stream on a three-node cluster", () => {
   const nodes = useNodes({ environment: { COVEY_PARTITIONS: "16" } });
   let client: CoveyClient;
 

@@ -30,7 +30,7 @@ const QUERIES = IS_LONG ? 10_000 : 200;
 const LANES = 4;
 const TIMEOUTS = "covey_index_wait_timeouts_total";
 
-describe("synchronous indexes on three nodes", () => {
+describe("synchronously updated global indexes on three nodes", () => {
   const nodes = useNodes();
 
   it(`show the latest write in each of ${QUERIES} queries, through any node`, async () => {
@@ -64,14 +64,14 @@ describe("synchronous indexes on three nodes", () => {
   });
 });
 
-describe("synchronous indexes with one replica of each partition", () => {
+describe("synchronously updated global indexes with one replica of each partition", () => {
   // Without a secret, tables are not encrypted, so the test can compute the partition of a key.
   const nodes = useNodes({
     security: "none",
     environment: { COVEY_REPLICATION_FACTOR: "1", COVEY_PARTITIONS: "8" },
   });
 
-  it("let a write succeed while the index's partition is frozen, and count the timeout in a metric", async () => {
+  it("let a write succeed after a timeout if the node holding the index row is unresponsive, and count the timeout in a metric", async () => {
     const [client] = await connect(nodes(), { maxAttempts: 1 });
     const [here, frozen] = await Promise.all([keysOn(nodes(), 0), keysOn(nodes(), 1)]);
     const timeouts = (): Promise<number> => metricOf(nodes().admin[0]!, TIMEOUTS);

@@ -6,7 +6,7 @@ import { useNodes } from "../support/use-nodes.js";
 
 const nodes = useNodes();
 
-it("a write throttled on every SDK retry across nodes fails as throttled, or as unknown if an attempt went missing", async () => {
+it("a write retried across nodes fails as throttled if all attempts were throttled, but as possibly applied if one attempt's outcome is unknown", async () => {
   const { http } = nodes();
   const request = { OnDemandThroughput: { MaxWriteRequestUnits: 1 } };
   const created = await attempt(http[0]!, "CreateTable", tableRequest("limited", "id:S", { request }));

@@ -49,7 +49,7 @@ it.each([
   ["ION", "ZSTD"],
   ["CSV", "NONE"],
 ] as const)(
-  "imports %s with the compression %s, except for a bad line",
+  "ImportTable loads a file's valid records and skips a malformed line (format %s, compression %s)",
   async (InputFormat, InputCompressionType) => {
     const { db, nodes, store } = cluster();
     const TableName = `from-${InputFormat}`;

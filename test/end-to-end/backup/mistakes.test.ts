@@ -131,7 +131,7 @@ describe("operator mistakes with S3 as the backup store", needs("seaweedfs", "fa
     expect(await itemsOfBackup(node.db, backups[0]!.BackupArn!)).toEqual([orderWith("kept")]);
   });
 
-  it("after the clock was a day ahead, a restore to an affected time is refused, but the latest data is restored", async () => {
+  it("after a node's clock ran a day ahead, a restore to a time it made ambiguous is refused, but restoring the latest data works", async () => {
     const node = await startNode("jump");
     await node.createOrders("before");
     node.setClock(1);

@@ -124,7 +124,7 @@ function audit(items: readonly Item[], second: number): ReadonlySet<string> {
   return ids;
 }
 
-it("two tables with money transfers between them restore consistently to every second, despite node failures", async () => {
+it("point-in-time restores of two tables to any second never show half of a cross-table transaction, despite node failures", async () => {
   const { db } = cluster();
   for (const table of TABLES) await createTable(db, table, { hash: "id" });
   for (const id of accounts)

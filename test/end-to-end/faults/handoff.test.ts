@@ -47,7 +47,7 @@ describe("a replica that was down briefly", () => {
   });
 });
 
-describe("a replica that was down for longer than its hints are kept", () => {
+describe("a replica that was down for longer than its peers keep its missed writes (hinted handoff)", () => {
   const nodes = useNodes({ environment: { COVEY_PARTITIONS: "1", COVEY_HINT_WINDOW: "2s" } });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
@@ -63,7 +63,7 @@ describe("a node that is down in a cluster of four", () => {
   });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("has its missed writes also kept as hints on nodes that are not replicas, until it has caught up", async () => {
+  it("has the writes it misses also stored on nodes that are not replicas (hinted handoff), which drop them once it has caught up", async () => {
     const others = [0, 1, 3];
     const kept = async (): Promise<number> => {
       const of = (i: number): Promise<number> => metricOf(nodes().admin[i]!, "covey_stand_in_hints_entries");
@@ -92,7 +92,7 @@ describe.runIf(IS_LONG)(`a replica that was down for ${AWAY_SECONDS} seconds of 
   const lanes = 64;
   const until = (): Promise<void> => delay(AWAY_SECONDS * 1_000);
 
-  describe("with hints kept for that whole time", () => {
+  describe("if its peers keep missed writes for that whole time", () => {
     const nodes = useNodes();
     beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
@@ -107,7 +107,7 @@ describe.runIf(IS_LONG)(`a replica that was down for ${AWAY_SECONDS} seconds of 
     }, 600_000);
   });
 
-  describe("with hints kept for half of that time", () => {
+  describe("if its peers keep missed writes for only half of that time", () => {
     const nodes = useNodes({ environment: { COVEY_HINT_WINDOW: `${AWAY_SECONDS * 500}ms` } });
     beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 

@@ -74,7 +74,7 @@ describe("a node whose whole data directory is an older copy", () => {
     await expectNothingLost(nodes(), ids, /an older copy/);
   });
 
-  it("is rebuilt by the other nodes if they are running", async () => {
+  it("detects that its data is outdated and recovers the newer writes from the other nodes if they are running", async () => {
     const copy = await copyOfVictim(nodes());
     const client = sdkClient(nodes().http[SOUND]!);
     const ids = Array.from({ length: 12 }, (_, i) => `meanwhile-${i}`);
@@ -110,7 +110,7 @@ describe("a single-node cluster that lost its database files", () => {
     await createMessageTable(nodes().http[0]!, TABLE);
   });
 
-  it("stays unready and looks for peers, instead of forming a new cluster, if its bootstrap record is lost too", async () => {
+  it("stays unready and looks for peers, instead of forming a new cluster, if the file that records the cluster's creation is lost too", async () => {
     await nodes().kill(0);
     for (const name of ["store", "bootstrap.json"])
       rmSync(join(nodes().dataDirectory(0), name), { recursive: true });

@@ -25,27 +25,30 @@ async function firstResponse(operation: string, input: object): Promise<RequestO
   }
 }
 
-test.each(["frozen", "killed"])("a node that was %s reads the new table", async (fault) => {
-  const TableName = fault;
-  await succeed("CreateTable", tableRequest(TableName, "pk:S"));
-  await succeed("PutItem", { TableName, Item: Key });
-  await firstResponse("GetItem", { TableName, Key });
+test.each(["frozen", "killed"])(
+  "a node that was unavailable (%s) while a table was deleted and recreated reads from the new table, not the old one",
+  async (fault) => {
+    const TableName = fault;
+    await succeed("CreateTable", tableRequest(TableName, "pk:S"));
+    await succeed("PutItem", { TableName, Item: Key });
+    await firstResponse("GetItem", { TableName, Key });
 
-  const thaw = fault === "frozen" ? nodes().freeze([AWAY]) : void (await nodes().kill(AWAY));
-  await succeed("DeleteTable", { TableName });
-  await succeed("CreateTable", tableRequest(TableName, "pk:S"));
-  await succeed("PutItem", { TableName, Item });
+    const thaw = fault === "frozen" ? nodes().freeze([AWAY]) : void (await nodes().kill(AWAY));
+    await succeed("DeleteTable", { TableName });
+    await succeed("CreateTable", tableRequest(TableName, "pk:S"));
+    await succeed("PutItem", { TableName, Item });
 
-  const responses = Promise.all([
-    firstResponse("GetItem", { TableName, Key, ConsistentRead: true }),
-    firstResponse("Scan", { TableName, ConsistentRead: true }),
-    firstResponse("TransactGetItems", { TransactItems: [{ Get: { TableName, Key } }] }),
-  ]);
-  if (thaw === undefined) await nodes().restart(AWAY);
-  else thaw();
-  expect(await responses).toMatchObject([
-    { response: { Item } },
-    { response: { Items: [Item] } },
-    { response: { Responses: [{ Item }] } },
-  ]);
-});
+    const responses = Promise.all([
+      firstResponse("GetItem", { TableName, Key, ConsistentRead: true }),
+      firstResponse("Scan", { TableName, ConsistentRead: true }),
+      firstResponse("TransactGetItems", { TransactItems: [{ Get: { TableName, Key } }] }),
+    ]);
+    if (thaw === undefined) await nodes().restart(AWAY);
+    else thaw();
+    expect(await responses).toMatchObject([
+      { response: { Item } },
+      { response: { Items: [Item] } },
+      { response: { Responses: [{ Item }] } },
+    ]);
+  },
+);

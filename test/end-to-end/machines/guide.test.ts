@@ -68,7 +68,7 @@ describe(
       await reader.run("db1", "systemd-analyze security --offline=true --threshold=20 covey.service");
     });
 
-    it("lets the load balancer reach a node's admin port, but not a client's machine", async () => {
+    it("accepts connections to a node's admin port from the load balancer, but not from a client's machine", async () => {
       const connect = "timeout 1 bash -c ': < /dev/tcp/db1/8080'";
       await expect(reader.run(COMPUTER, connect)).rejects.toThrow();
       await reader.run(BALANCER, ": < /dev/tcp/db1/8080");

@@ -70,7 +70,7 @@ it("raising --cores adds a second node on the machine, and warns that the data s
   await expectAllItems();
 });
 
-it("the multi-core supervisor sends no connections to a drained node, and its admin port drains all its nodes", async () => {
+it("the supervisor of a machine's nodes routes connections away from a drained node, and a drain request sent to it drains all nodes", async () => {
   expect(await spreadOfRequests()).toEqual([2, 2]);
   await machine.admin(2).call("drain", {});
   expect(await spreadOfRequests()).toEqual([4, 0]);

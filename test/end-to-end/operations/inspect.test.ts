@@ -204,7 +204,7 @@ it("covey top restores the terminal when it quits", needs("script"), async () =>
   expect(output.split("\x1b[?1049h")[1]!.split("\x1b[?25h\x1b[?1049l")[1]).toMatch(/ icanon .* echo /);
 });
 
-it("the admin API's event list shows each table creation and deletion once, and a node's drain on every node", async () => {
+it("the admin API's event log lists each table creation and deletion once, and every node reports that one of them is draining", async () => {
   await createTable("brief");
   await sdks[0]!.send(new DeleteTableCommand({ TableName: "brief" }));
   await admin(1).call("drain", { timeoutMs: 0 });
@@ -224,7 +224,7 @@ it("the admin API's event list shows each table creation and deletion once, and 
   expect((await admin(0).call("events", { afterMs: events[0]!.atMs })).events[0]).toEqual(events[1]);
 });
 
-it("the admin API marks a frozen node unreachable, and peers keep its metrics history and return it on restart", async () => {
+it("the admin API shows an unresponsive node as unreachable, and a restarted node gets its metrics history back from its peers", async () => {
   const pointWithAll = async (i: number) =>
     (await admin(i).call("history", { perNode: true })).points.find(
       (point) => point.nodes!.length === 3 && point.total.requestsPerSecond > 0,

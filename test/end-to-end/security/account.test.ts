@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { LocalNodes } from "../../support/local-nodes.js";
 import { tableRequest } from "../../support/tables.js";
 
-it("uses the bootstrap node's region and account on every node, and warns a node configured differently", async () => {
+it("all nodes use the AWS region and account id that the cluster was created with, and a node configured differently logs a warning", async () => {
   const nodes = await LocalNodes.start({
     count: 2,
     initialMembers: 1,

@@ -170,7 +170,7 @@ it("the admin port requires each route's IAM action, and a signature for the adm
   expect(await send(`${admin}/undrain`, change)).toMatch(/^200/);
 });
 
-it("two users who send the same operation id or transaction token are not deduplicated against each other", async () => {
+it("two users who send the same idempotency id or transaction token are not deduplicated against each other", async () => {
   const alice = clientOf(await user("alice", "dynamodb:*"));
   const bob = clientOf(await user("bob", "dynamodb:*"));
   await alice.raw("CreateTable", { ...tableRequest("counts", "id:S") });

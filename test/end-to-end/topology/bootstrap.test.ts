@@ -49,7 +49,7 @@ describe("three nodes that bootstrap a cluster with --expect 3", () => {
     { seeds: "all of them", wrapper: undefined, alone: "2 of 3", lateOnes: [1] },
     // The other nodes discover each other through the first node, so they have to wait if it is late.
     { seeds: "only the first", wrapper: onlyFirstSeed, alone: "1 of 3", lateOnes: [0, 2] },
-  ])("with seeds that name $seeds", ({ wrapper, alone, lateOnes }) => {
+  ])("with a seed node list that contains $seeds", ({ wrapper, alone, lateOnes }) => {
     it.each(lateOnes)("wait for node %i, which starts late, and form one cluster with it", async (late) => {
       const nodes = await prepare({ ...(wrapper && { wrapper }) });
       const punctual = shuffle(

@@ -52,7 +52,7 @@ describe("a cluster under load that moves partitions between nodes", () => {
   afterAll(() => Promise.all([load.stop(), watch.stop()]));
 
   it.each(chosen)(
-    "survives a kill of the node acting as a move's $role at step $step (move then canceled: $cancel)",
+    "survives the kill of a node that takes part in a move (role: $role, step: $step, move then canceled: $cancel)",
     async (first) => {
       expect(broken, "an earlier strike failed").toBe(false);
       broken = true;

@@ -26,7 +26,7 @@ async function expectDone(program: Program, count: number): Promise<void> {
   expect(program.output).toContain(`the cluster has ${count} partitions\ndone\n`);
 }
 
-it("a cluster under load loses no write while it splits twice, even if a node is killed meanwhile", async () => {
+it("a cluster under load loses no write while its partitions are split twice, even if a node is killed meanwhile", async () => {
   const load = await MemberLoad.start({ endpoints: () => nodes().http, clients: 2 });
   const { stats } = load;
   stats.beginStep("4 partitions");
@@ -57,7 +57,7 @@ it("a cluster under load loses no write while it splits twice, even if a node is
   console.log(await load.check());
 });
 
-it("a CoveyClient reads its own writes, and its stream readers get each item's changes in order", async () => {
+it("while partitions split, a CoveyClient reads its own writes, and its stream readers get each item's changes in order", async () => {
   const [tableName, keys] = ["counters", Array.from({ length: 40 }, (_, i) => `k${i}`)];
   const sdk = nodes().sdk(0);
   const client = new CoveyClient(nodes().clientOptions());

@@ -5,7 +5,7 @@ import { claimOf, recordOf } from "./local-member.js";
 
 const own = recordOf(1, { bootCount: 3, incarnation: startIncarnation(3) });
 
-test("a status change increments the incarnation and leaves the rest of the status alone", () => {
+test("changing a node's status increments its incarnation (gossip record version) and keeps the other fields", () => {
   const identity = new Identity(own);
   identity.change({ zone: "z", status: { epoch: 4 } });
   identity.change({ status: { draining: true } });
@@ -20,7 +20,7 @@ test("a status change that cannot be encoded is refused and changes nothing", ()
 });
 
 test.each(["suspect", "dead", "left"] as const)(
-  "a node refutes a claim that it is %s with a higher incarnation",
+  "a node refutes gossip that it is %s by raising its incarnation number",
   (state) => {
     const identity = new Identity(own);
     expect(identity.defend(claimOf(own, { state }))).toEqual({ kind: "refuted", twin: false });
@@ -28,13 +28,13 @@ test.each(["suspect", "dead", "left"] as const)(
   },
 );
 
-test("a node ignores an accusation against an earlier incarnation", () => {
+test("a node ignores gossip that it is dead if that refers to an earlier incarnation number", () => {
   const identity = new Identity(own);
   const past = recordOf(1, { bootCount: 2, incarnation: startIncarnation(2) + 9 });
   expect(identity.defend(claimOf(past, { state: "dead" }))).toEqual({ kind: "content" });
 });
 
-test("a node overtakes a higher incarnation from its own earlier run, and does not report a duplicate", () => {
+test("a node that hears a higher incarnation number from before its restart exceeds it, and reports no duplicate node", () => {
   const identity = new Identity(own);
   const ahead = recordOf(1, { bootCount: 2, incarnation: own.incarnation + 100 });
   expect(identity.defend(claimOf(ahead))).toEqual({ kind: "refuted", twin: false });
@@ -51,7 +51,7 @@ const otherLife = {
   asked: { port: 9, host: "127.0.0.1" },
 } as const;
 
-test("a node yields as a copy when an earlier run of it at another address still replies", () => {
+test("a node withdraws as a clone if an earlier-started process with its node id still replies at another address", () => {
   const identity = new Identity(own);
   const replies = claimOf(recordOf(1, { bootCount: 2, incarnation: own.incarnation + 1, port: 9 }));
   expect(identity.evaluateClaim(replies, unasked, true)).toBe("askTeller");
@@ -60,7 +60,7 @@ test("a node yields as a copy when an earlier run of it at another address still
   expect(identity.record).toEqual(own);
 });
 
-test("a node contacts an earlier run of itself at another address only if a member or a seed reports it", () => {
+test("a node checks for an older process with its node id at another address only if a member or a seed reports one", () => {
   const identity = new Identity(own);
   const before = claimOf(recordOf(1, { bootCount: 2, incarnation: startIncarnation(2) + 7, port: 9 }));
   expect(identity.evaluateClaim(before, member, false)).toBe("syncWithDuplicate");
@@ -68,7 +68,7 @@ test("a node contacts an earlier run of itself at another address only if a memb
   expect(identity.defend(before)).toEqual({ kind: "content" });
 });
 
-test("when the same run exists at two addresses, the node that sees the other's newer record yields once the other replies", () => {
+test("of two processes with the same node id and start count, the one that sees a newer record withdraws once the other replies", () => {
   const identity = new Identity(own);
   for (const ahead of [0, 5]) {
     const later = claimOf(recordOf(1, { bootCount: 3, incarnation: own.incarnation + ahead, port: 9 }));
@@ -79,7 +79,7 @@ test("when the same run exists at two addresses, the node that sees the other's 
   expect(identity.evaluateClaim(claimOf(own), member, true)).toBe("defend");
 });
 
-test("a node that has not joined yet yields to the same run at another address, even if that one is reported dead", () => {
+test("a joining node withdraws if its node id and start count are known at another address, even if reported dead there", () => {
   const gone = claimOf(recordOf(1, { bootCount: 3, incarnation: own.incarnation, port: 9 }), {
     state: "dead",
   });
@@ -87,7 +87,7 @@ test("a node that has not joined yet yields to the same run at another address, 
   expect(new Identity(own).evaluateClaim(gone, member, false)).toBe("yield");
 });
 
-test("a node that has joined does not yield to another run of itself that is dead", () => {
+test("a node that has joined does not withdraw because of a dead process with the same node id", () => {
   const gone = claimOf(recordOf(1, { bootCount: 3, incarnation: own.incarnation + 5, port: 9 }), {
     state: "dead",
   });
@@ -97,7 +97,7 @@ test("a node that has joined does not yield to another run of itself that is dea
   expect(identity.record.incarnation).toBe(own.incarnation + 6);
 });
 
-test("a node that hears of a later run of itself yields if it has not joined yet, and otherwise reports a duplicate", () => {
+test("a node that hears of a later-started process with its id withdraws if still joining, and otherwise reports a duplicate", () => {
   const later = claimOf(recordOf(1, { bootCount: 4, incarnation: startIncarnation(4), port: 9 }));
   const identity = new Identity(own);
   expect(identity.evaluateClaim(later, unasked, false)).toBe("askTeller");

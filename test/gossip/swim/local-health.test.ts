@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { LocalHealth } from "../../../gossip/swim/local-health.js";
 
-test("missing nacks lower a node's local health, and acknowledged probes restore it", () => {
+test("a node lengthens its probe timeouts when relays of an indirect ping stay silent, and shortens them after a success", () => {
   const health = new LocalHealth(8);
   health.probeFailed(3, 1);
   expect(health.score).toBe(2);
@@ -10,13 +10,13 @@ test("missing nacks lower a node's local health, and acknowledged probes restore
   expect(health.score).toBe(1);
 });
 
-test("a failed probe does not affect local health if all its relays replied", () => {
+test("a node does not blame itself for a failed probe if all relays of the indirect ping replied", () => {
   const health = new LocalHealth(8);
   health.probeFailed(3, 3);
   expect(health.score).toBe(0);
 });
 
-test("a failed probe without relays, a refutation and a stall each add one to the local health score", () => {
+test("a node rates its own health one step worse for a failed probe without relays, for being suspected, and for a stall", () => {
   const health = new LocalHealth(8);
   health.probeFailed(0, 0);
   health.refuted();
@@ -24,7 +24,7 @@ test("a failed probe without relays, a refutation and a stall each add one to th
   expect(health.score).toBe(3);
 });
 
-test("the local health score stays between zero and its maximum", () => {
+test("the score by which a node rates its own health stays between zero and its maximum", () => {
   const health = new LocalHealth(2);
   health.probeSucceeded();
   expect(health.score).toBe(0);

@@ -4,7 +4,7 @@ import { claimOf, recordOf } from "./local-member.js";
 
 const tableOf = (membersMax = 10) => new MemberTable({ membersMax, forgetMs: 1_000 });
 
-test("the member table admits a newer claim, and treats an older or equal one as already known", () => {
+test("the member table accepts newer gossip about a member, and ignores older or repeated gossip", () => {
   const table = tableOf();
   expect(table.admit(claimOf(recordOf(1)), "", 0).kind).toBe("admitted");
   expect(table.admit(claimOf(recordOf(1)), "", 0).kind).toBe("known");
@@ -61,7 +61,7 @@ test("a full member table admits no new members, but still updates those it has"
   expect(table.admit(claimOf(recordOf(1), { state: "dead" }), "", 0).kind).toBe("admitted");
 });
 
-test("dead members are forgotten by the time since their death, even if the news arrives late", () => {
+test("a dead member is forgotten a fixed time after its death, not after the news of it arrived", () => {
   const table = tableOf();
   table.admit(claimOf(recordOf(1), { state: "dead", ageMs: 600 }), "", 10_000);
   expect(table.forgettable(10_399)).toEqual([]);

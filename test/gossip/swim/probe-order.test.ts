@@ -59,7 +59,7 @@ test("a prioritized member is probed next", () => {
   expect(order.next()).toBe("b");
 });
 
-test("an empty probe order returns no member", () => {
+test("no member is picked for probing if there are no members", () => {
   const order = new ProbeOrder(new SeededRandom(3));
   expect(order.next()).toBeUndefined();
   order.add("a");

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { ReportLimit } from "../../../gossip/swim/report-limit.js";
 
-test("the report limit allows each key once per interval, independently of other keys", () => {
+test("the rate limiter for gossip warnings allows one warning per sender per interval", () => {
   const limit = new ReportLimit(100, 10);
   expect(limit.allows("a", 0)).toBe(true);
   expect(limit.allows("b", 50)).toBe(true);
@@ -9,7 +9,7 @@ test("the report limit allows each key once per interval, independently of other
   expect(limit.allows("a", 100)).toBe(true);
 });
 
-test("the report limit forgets the oldest key when it has too many", () => {
+test("the rate limiter for gossip warnings forgets the oldest sender when it tracks too many", () => {
   const limit = new ReportLimit(100, 2);
   for (const key of ["a", "b", "c"]) expect(limit.allows(key, 0)).toBe(true);
   expect(limit.allows("b", 1)).toBe(false);

@@ -45,12 +45,12 @@ test("the minimum suspicion timeout grows with the logarithm of the cluster size
   expect(suspicionMinMs(4, 100, 1_000)).toBe(8_000);
 });
 
-describe("Suspicion", () => {
+describe("the timer that declares a suspected node dead", () => {
   function suspicion(): Suspicion {
     return new Suspicion({ startMs: 100, minMs: 1_000, maxMs: 6_000, confirmationsNeeded: 2, accuser: "a" });
   }
 
-  test("counts each accuser once, and no more than it needs", () => {
+  test("counts each confirming node once, and ignores confirmations beyond the number needed", () => {
     const it = suspicion();
     expect(it.confirm("a")).toBe(false);
     expect(it.confirm("b")).toBe(true);
@@ -61,7 +61,7 @@ describe("Suspicion", () => {
     expect(it.deadlineMs).toBe(1_100);
   });
 
-  test("waits longest without confirmation, and longer when it is postponed", () => {
+  test("runs for the maximum timeout if no other node confirms, and can be extended beyond it", () => {
     const it = suspicion();
     expect(it.deadlineMs).toBe(6_100);
     it.postpone(500);

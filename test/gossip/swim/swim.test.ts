@@ -85,7 +85,7 @@ function runUntil(swim: Swim, endMs: number): SwimEffect[] {
   return effects;
 }
 
-describe("a node with a fenced store", () => {
+describe("a node whose data directory is banned from the cluster", () => {
   const fenced = new Set([PEER.storeId]);
 
   test("is removed from the members, and is told so", () => {
@@ -153,7 +153,7 @@ describe("a ping", () => {
     expect(hear(swimOf(), PEER, { kind: "ping", sequence: 7, target: "someone-else" })).toEqual([]);
   });
 
-  test("over a stream gets its reply over that stream", () => {
+  test("over TCP gets its reply over the same connection", () => {
     const bytes = packetFrom(PEER, { kind: "ping", sequence: 7, target: SELF.nodeId });
     expect(swimOf().receive(bytes, source(PEER, "stream"), 0)).toMatchObject([{ kind: "reply" }]);
   });
@@ -225,8 +225,8 @@ describe("a member that does not reply", () => {
   });
 });
 
-describe("suspicion", () => {
-  test("is shorter with independent confirmations, and ends with a refutation", () => {
+describe("the grace period before a suspected node is declared dead", () => {
+  test("is shorter if other nodes confirm the suspicion, and is canceled if the suspect refutes it", () => {
     const diesAtMs = (accusers: readonly string[]): number => {
       const swim = swimOf(SELF, { probeIntervalMs: 100_000, probeTimeoutMs: 50_000 });
       meet(swim, PEER, recordOf(3), recordOf(4), recordOf(5), recordOf(6));
@@ -289,7 +289,7 @@ describe("an indirect ping request", () => {
   });
 });
 
-describe("clusters and names", () => {
+describe("gossip with conflicting cluster ids, node names or node ids", () => {
   const red = recordOf(1, { status: { clusterId: "red" } });
   const blue = recordOf(2, { status: { clusterId: "blue" } });
 
@@ -344,7 +344,7 @@ describe("clusters and names", () => {
     expect(swim.members().map(({ nodeId }) => nodeId)).toEqual([red.nodeId, member.nodeId]);
   });
 
-  test("a known member yields to another process with the same id only when that process replies", () => {
+  test("a member withdraws in favor of another process with the same node id only when that process replies", () => {
     const twin = recordOf(1, { incarnation: 50, port: 9 });
     const swim = swimOf();
     swim.receive(packetFrom(PEER, { kind: "syncReply" }, [claimOf(PEER)]), responseOf(PEER, "seed"), 0);
@@ -364,7 +364,7 @@ describe("clusters and names", () => {
   });
 });
 
-describe("a node with a key", () => {
+describe("a node that signs its gossip records", () => {
   const key = NodeKey.create();
   const self = recordOf(1, { nodeId: key.nodeId });
   const keyedSwim = (): Swim =>
@@ -387,7 +387,7 @@ describe("a node with a key", () => {
     ]);
   });
 
-  test("is not displaced from others' tables by a record that it has not written", () => {
+  test("cannot have its address changed in other nodes' member lists by a forged record", () => {
     const swim = swimOf(recordOf(4));
     hear(swim, self, { kind: "gossip" }, [signed(self, key)]);
     const moved = { ...self, incarnation: 99, port: 9 };
@@ -400,7 +400,7 @@ describe("a node with a key", () => {
   });
 });
 
-describe("a full exchange of state", () => {
+describe("a full sync of member lists between two nodes", () => {
   test("sends all members, including dead ones, and introduces the two nodes to each other", () => {
     const swim = swimOf();
     hear(swim, PEER, { kind: "gossip" }, [claimOf(PEER, { state: "dead" })]);
@@ -423,7 +423,7 @@ describe("a full exchange of state", () => {
     expect(newcomer.members()).toHaveLength(3);
   });
 
-  test("is not served to a datagram, whose sender may be forged", () => {
+  test("is ignored if it is requested over UDP, where the sender's address may be forged", () => {
     expect(hear(swimOf(), PEER, { kind: "syncRequest" })).toEqual([]);
   });
 });
@@ -486,7 +486,7 @@ test("the SWIM core survives any mix of valid packets, damaged packets and clock
   );
 });
 
-test("a flood of unreadable packets from many addresses causes few reports", () => {
+test("a flood of unreadable packets from many addresses causes only a limited number of warnings", () => {
   const swim = swimOf(recordOf(4));
   const reportsAt = (nowMs: number) =>
     Array.from({ length: 1_000 }, (_, i) => ({ host: `10.0.${i >> 8}.${i & 255}`, port: 1 }))

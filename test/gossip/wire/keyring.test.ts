@@ -6,7 +6,7 @@ const oldKey = Buffer.alloc(32, 1);
 const newKey = Buffer.alloc(32, 2);
 const packet = Buffer.from("a packet");
 
-test("a packet sealed with a shared key can be opened, and its ciphertext differs each time", () => {
+test("a gossip packet encrypted with a shared key can be decrypted, and its ciphertext differs each time", () => {
   const ring = new Keyring(randomBytes, { keys: [oldKey] });
   const sealed = ring.seal(packet);
   expect(sealed.length).toBe(packet.length + SEAL_BYTES);
@@ -41,7 +41,7 @@ test("no bit of a sealed packet can be changed or cut off without detection", ()
   }
 });
 
-test("the keyring refuses unsealed packets", () => {
+test("a node with gossip encryption keys refuses unencrypted packets", () => {
   const ring = new Keyring(randomBytes, { keys: [oldKey] });
   expect(ring.open(packet)).toEqual({ kind: "refused", reason: "plain" });
 });
@@ -53,7 +53,7 @@ test("nonces do not repeat within one run of a node", () => {
   expect(nonces.size).toBe(1_000);
 });
 
-test("nonces differ even if a restored snapshot repeats sender and counter (E9)", () => {
+test("encryption nonces differ even if a restored VM snapshot repeats the sender id and packet counter (E9)", () => {
   const sealAfterRestore = () => {
     let isRestored = false;
     const ring = new Keyring((length) => (isRestored ? randomBytes(length) : new Uint8Array(length)), {

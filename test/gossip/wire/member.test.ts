@@ -4,7 +4,7 @@ import { MEMBER_STATES, overrides, sameCluster, startIncarnation } from "../../.
 
 const standing = fc.record({ state: fc.constantFrom(...MEMBER_STATES), incarnation: fc.nat(3) });
 
-test("of two different claims exactly one overrides the other, and none overrides itself", () => {
+test("of two different gossip updates about a member exactly one overrides the other, and none overrides itself", () => {
   fc.assert(
     fc.property(standing, standing, (a, b) => {
       const isSame = a.state === b.state && a.incarnation === b.incarnation;
@@ -14,7 +14,7 @@ test("of two different claims exactly one overrides the other, and none override
   );
 });
 
-test("nodes that hear the same claims in any order agree", () => {
+test("nodes that hear the same gossip about a member in any order agree on its state", () => {
   fc.assert(
     fc.property(
       fc
@@ -31,7 +31,7 @@ test("nodes that hear the same claims in any order agree", () => {
   );
 });
 
-test("a refutation overrides a death at the previous incarnation, and a death overrides a suspicion at the same one", () => {
+test("gossip that a node is alive overrides 'dead' at a lower incarnation number, and 'dead' overrides 'suspect' at the same one", () => {
   expect(overrides({ state: "alive", incarnation: 2 }, { state: "dead", incarnation: 1 })).toBe(true);
   expect(overrides({ state: "alive", incarnation: 1 }, { state: "suspect", incarnation: 1 })).toBe(false);
   expect(overrides({ state: "dead", incarnation: 1 }, { state: "suspect", incarnation: 1 })).toBe(true);

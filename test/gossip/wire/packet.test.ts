@@ -101,7 +101,7 @@ test("a gossip packet survives encoding and decoding", () => {
   );
 });
 
-test("an ordinary claim takes about a hundred bytes", () => {
+test("a typical gossip update about one member encodes to about a hundred bytes", () => {
   expect(
     encodeClaim(claimOf(recordOf(1, { status: { clusterId: "00000000000000cc" } }))).length,
   ).toBeLessThan(110);

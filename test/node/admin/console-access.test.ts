@@ -19,7 +19,7 @@ it.each([
   ["a secured node that exposes all ports", { ...SECURED, COVEY_HOST: "10.0.0.1" }, true],
   ["an open node that is told to", { ...OPEN, COVEY_HOST: "10.0.0.1", COVEY_CONSOLE_DATA: "all" }, true],
 ])(
-  "table data in the web console is open to local clients, and to remote ones as configured, on %s",
+  "the web console always shows table data to local clients, and to remote ones only if the configuration allows it (%s)",
   (_, environment, isServed) => {
     const { config } = resolveConfig({ flags: {}, environment: { COVEY_DATA: "data", ...environment } });
     expect(consoleDataRefusal(config.consoleData, "10.0.0.2") === undefined).toBe(isServed);
@@ -61,7 +61,7 @@ it.each([
   ["a rebound page's GET", { host: "evil:8080", acceptLanguage: "en" }, false],
   ["one that has emptied its languages", { host: "evil:8080", acceptLanguage: "" }, false],
 ])(
-  "the admin port's cross-origin and DNS rebinding check gives the expected verdict for %s",
+  "the admin port accepts browser requests from its own pages, and refuses those from other origins (%s)",
   (_, source, isAccepted) => {
     const guard = new PageGuard({
       hosts: ["*", "db.example"],
@@ -73,7 +73,7 @@ it.each([
   },
 );
 
-it("container and node host names are accepted from tools and allowed origins, but not DNS rebinding pages", () => {
+it("container and node host names in the Host header are accepted from non-browser clients and allowed origins, but not from other web pages", () => {
   const addresses = { advertiseHost: "::1", httpHost: "::1", adminHost: "::1", allowedHosts: [] };
   const config = { ...addresses, name: "node-1", firstNodeName: "db.example", isDev: true };
   const origin = "http://app:3000";

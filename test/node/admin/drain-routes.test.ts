@@ -27,7 +27,7 @@ it.each([
   ["/drain", "{}", "text/plain", 415],
   ["/undrain", '{"now":true}', "application/json", 400],
 ])(
-  "rejects POST %s with body %s and content type %s, and changes nothing",
+  "an invalid drain or undrain request (POST %s, body %s, content type %s) is rejected and changes nothing",
   async (path, body, type, status) => {
     const { drain, post } = await start();
     expect((await post(path, body, type)).status).toBe(status);

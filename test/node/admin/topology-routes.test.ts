@@ -104,7 +104,7 @@ it("POST /topology/cancel cancels the partition moves and returns the topology v
   expect(calls).toEqual([["cancel"]]);
 });
 
-it("the split routes plan, start and cancel a split, and the plan warns about streams", async () => {
+it("the admin API plans, starts and cancels a partition split, and the plan warns about streams", async () => {
   const { calls, result, streamed, post } = await start();
   const plan = { basedOn: 1, from: 4, to: 8, bytes: 3, diskBytes: 2, durationMs: 1 };
   result.mockResolvedValueOnce({ kind: "plan", ...plan }).mockResolvedValueOnce({ kind: "plan", ...plan });
@@ -127,7 +127,7 @@ it.each([
   [false, "leaving", undefined],
   [false, "active", { count: 16 }],
 ])(
-  "GET /topology says needsSplit is %s for 8 partitions if the third node is %s and the split is %j",
+  "GET /topology recommends more partitions (%s) if three nodes share 8, unless a node is leaving (state: %s) or a split is running (%j)",
   async (needsSplit, state, split) => {
     const view = {
       members: [{ state: "active" }, { state: "active" }, { state }],

@@ -34,23 +34,26 @@ it.each([
   ["another origin", { origin: "http://localhost:3000" }, /origin/],
   ["another site", { "sec-fetch-site": "cross-site", "sec-fetch-mode": "navigate" }, /origins/],
   ["a host name pointed at this node", { host: "evil.example:8080" }, /allowedHosts/],
-])("a web page from %s can neither change nor read the topology", async (_, headers, message) => {
-  const [method, path, type] = CANCEL;
-  const response = await ask(method, path, { ...type, ...headers });
-  expect(response.statusCode).toBe(403);
-  expect(await json(response)).toEqual({
-    error: { code: "AccessDeniedException", message: expect.stringMatching(message) as string },
-  });
-  expect(cancelled).toBe(0);
-  for (const page of ["/topology", "/status", "/metrics"]) {
-    const read = await ask("GET", page, { ...headers, "sec-fetch-mode": "no-cors" });
-    read.resume();
-    expect(read.statusCode).toBe(403);
-  }
-});
+])(
+  "a foreign web page (%s) can neither change nor read the cluster topology through the admin port",
+  async (_, headers, message) => {
+    const [method, path, type] = CANCEL;
+    const response = await ask(method, path, { ...type, ...headers });
+    expect(response.statusCode).toBe(403);
+    expect(await json(response)).toEqual({
+      error: { code: "AccessDeniedException", message: expect.stringMatching(message) as string },
+    });
+    expect(cancelled).toBe(0);
+    for (const page of ["/topology", "/status", "/metrics"]) {
+      const read = await ask("GET", page, { ...headers, "sec-fetch-mode": "no-cors" });
+      read.resume();
+      expect(read.statusCode).toBe(403);
+    }
+  },
+);
 
 it.each(["10.1.2.3:8080", "[fd00::1]:8080", "node-1:8080", "covey-0.covey.svc"])(
-  "operators and scrapers that use the host name %s are served",
+  "the admin port serves non-browser clients that address it by IP address or internal host name (%s)",
   async (host) => {
     const [method, path, type] = CANCEL;
     for (const response of [

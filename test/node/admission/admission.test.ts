@@ -247,15 +247,18 @@ describe("admission control while one principal floods the node", () => {
     ["run one after another on a machine with spare cores", 1, true, 10],
     ["run one after another on a busy machine that they have to themselves", 2, false, 10],
     ["rest after each one on a busy machine", 2, true, 2],
-  ])("large requests %s", async (_, contention, isShared, count) => {
-    const server = new Server();
-    server.contention = contention;
-    const scans = server.sendMany(20, { ...SCAN, resultBytes: MEGABYTE, workMs: 100 });
-    await server.run(1_050, (ms) => {
-      if (isShared && ms % 50 === 0) server.send({ owner: "quiet", workMs: 0 });
-    });
-    expect(served(scans)).toHaveLength(count);
-  });
+  ])(
+    "runs large requests back to back, pausing between them only if the CPU is contended and others need it (they %s)",
+    async (_, contention, isShared, count) => {
+      const server = new Server();
+      server.contention = contention;
+      const scans = server.sendMany(20, { ...SCAN, resultBytes: MEGABYTE, workMs: 100 });
+      await server.run(1_050, (ms) => {
+        if (isShared && ms % 50 === 0) server.send({ owner: "quiet", workMs: 0 });
+      });
+      expect(served(scans)).toHaveLength(count);
+    },
+  );
 
   it("pauses after a large request to let small ones run, even if it took over a second", async () => {
     const server = new Server();

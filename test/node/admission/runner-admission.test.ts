@@ -44,7 +44,7 @@ function runnerOf(execute: OperationRunnerOptions["database"]["execute"]) {
   return { clock, admission, cpuBudget, run };
 }
 
-it("a request is attributed to its IAM user or role as tenant, and an administrator's to no tenant (B23)", async () => {
+it("the tenant passed to the database with a request is the caller's IAM user or role, and is unset for an administrator (B23)", async () => {
   const tenants: unknown[] = [];
   const { run } = runnerOf((_operation, _input, { tenant }) =>
     Promise.resolve(Buffer.from([tenants.push(tenant)])),
@@ -82,17 +82,20 @@ describe("the cost information given to admission control", () => {
     ["UpdateItem", update],
     ["TransactWriteItems", { TransactItems: [{ Update: update }] }],
     ["ExecuteStatement", { Statement: `UPDATE ${TableName} SET n = 1 WHERE pk = 'a'` }],
-  ])("counts the whole stored item that is read, even for a small %s request", async (operation, input) => {
-    const node = new SingleNode({ partitionCount: 1 });
-    await createTable(node, TableName, "pk:S");
-    await node.run("PutItem", { TableName, Item: { ...Key, text: { S: "x".repeat(100_000) } } });
-    const work = { readBytes: 0 };
-    await node.run(operation, input, { work });
-    expect(Math.round(work.readBytes / 1_000)).toBe(100);
-  });
+  ])(
+    "counts the full size of the stored item that is read, even if the request itself is small (%s)",
+    async (operation, input) => {
+      const node = new SingleNode({ partitionCount: 1 });
+      await createTable(node, TableName, "pk:S");
+      await node.run("PutItem", { TableName, Item: { ...Key, text: { S: "x".repeat(100_000) } } });
+      const work = { readBytes: 0 };
+      await node.run(operation, input, { work });
+      expect(Math.round(work.readBytes / 1_000)).toBe(100);
+    },
+  );
 });
 
-describe("the per-principal limit on wasted CPU time", () => {
+describe("the per-principal budget for CPU time spent on rejected requests", () => {
   /** The first request fills the queue, and the others wait. */
   const bytesOf = (i: number): number => (i === 0 ? 2_000_000 : 100_000);
 
@@ -110,7 +113,7 @@ describe("the per-principal limit on wasted CPU time", () => {
     expect(cpuBudget.isExhausted).toBe(true);
   });
 
-  it("stops the node from processing all of a queue of requests that are denied access", async () => {
+  it("keeps most of a principal's queued requests from running once the first ones have been denied access", async () => {
     const { clock, run } = runnerOf(() => {
       clock.nowMs += 40;
       return Promise.reject(new CoveyError("AccessDeniedException", "no"));

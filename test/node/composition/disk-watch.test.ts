@@ -12,7 +12,7 @@ it.each([
   },
   { silentMs: 60_000, stalled: true, hung: true, notReadyReason: "the disk has not responded for 60000 ms" },
 ])(
-  "a disk unresponsive for $silentMs ms counts as stalled (3 s): $stalled, and as hung (60 s): $hung",
+  "a disk unresponsive for $silentMs ms is reported as stalled only from 3 s on ($stalled), and as hung only from 60 s on ($hung)",
   ({ silentMs, stalled, hung, notReadyReason }) => {
     const watch = new DiskWatch(() => silentMs, { diskStallMs: 3_000, diskHangMs: 60_000 });
     expect(watch).toMatchObject({ stalled, hung, notReadyReason });

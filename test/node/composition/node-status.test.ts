@@ -4,7 +4,7 @@ import { NodeStatus } from "../../../node/composition/node-status.js";
 import type { ReplicationDriver } from "../../../replication/replication-driver.js";
 import { topologyOf } from "../../ring/topologies.js";
 
-it("/status lists the system group under the number after the last partition", () => {
+it("/status lists the replica of the cluster metadata as an extra partition, numbered after the last data partition", () => {
   const topology = topologyOf(["a", "b", "c"]);
   const replicas = [0, SYSTEM_PARTITION].map((partition) => ({ partition, consensus: {}, log: {} }));
   const status = new NodeStatus({

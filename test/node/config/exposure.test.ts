@@ -25,7 +25,7 @@ describe("a node's secure defaults (D1)", () => {
   });
 
   it.each([{ tls: "false" }, { auth: "none" }, { auth: "any" }])(
-    "beyond loopback, weakening security with %o requires insecure = true",
+    "turning off TLS or signature verification (%o) on a non-loopback address requires insecure = true",
     (weaker) => {
       const flags = { httpHost: "0.0.0.0", clusterSecretFile: "secret", ...weaker };
       expect(() => resolve(flags)).toThrow("needs insecure = true");
@@ -33,7 +33,10 @@ describe("a node's secure defaults (D1)", () => {
     },
   );
 
-  it.each([{ tls: "true" }, { auth: "verify" }])("setting %o requires a cluster secret", (flags) => {
-    expect(() => resolve(flags)).toThrow("needs a cluster secret");
-  });
+  it.each([{ tls: "true" }, { auth: "verify" }])(
+    "turning on TLS or signature verification (%o) requires a cluster secret",
+    (flags) => {
+      expect(() => resolve(flags)).toThrow("needs a cluster secret");
+    },
+  );
 });

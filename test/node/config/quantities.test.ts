@@ -11,7 +11,9 @@ it.each([
   ["1.5GiB", 1_610_612_736],
   ["2MB", 2_000_000],
   ["9007199254740991", Number.MAX_SAFE_INTEGER],
-])("the size %s is %i bytes", (text, bytes) => expect(parseQuantity(SIZE, text)).toBe(bytes));
+])("a size setting written as %s is parsed as %i bytes", (text, bytes) =>
+  expect(parseQuantity(SIZE, text)).toBe(bytes),
+);
 
 it.each([
   ["0", 0],
@@ -21,7 +23,9 @@ it.each([
   ["1.5m", 90_000],
   ["1.1h", 3_960_000],
   ["30d", 2_592_000_000],
-])("the duration %s is %i ms", (text, ms) => expect(parseQuantity(DURATION, text)).toBe(ms));
+])("a duration setting written as %s is parsed as %i ms", (text, ms) =>
+  expect(parseQuantity(DURATION, text)).toBe(ms),
+);
 
 it("refuses text that is not a size", () => {
   const texts = [

@@ -49,9 +49,12 @@ describe("a node configured with an address that peers cannot reach", () => {
     [{ seeds: "db2:7946", host: "0.0.0.0", advertiseHost: "db1" }, /^advertiseHost = "db1" resolves to 127/],
     [{ seeds: "db2:7946", host: "192.0.2.1", advertiseHost: "localhost" }, /^advertiseHost = "localhost"/],
     [{ host: "0.0.0.0", advertiseHost: "typo" }, /^advertiseHost = "typo" cannot be resolved/],
-  ])("refuses to start with the settings %j", async (flags, message) => {
-    await expect(check(flags)).rejects.toThrow(message);
-  });
+  ])(
+    "refuses to start, with an error that explains the address problem (settings: %j)",
+    async (flags, message) => {
+      await expect(check(flags)).rejects.toThrow(message);
+    },
+  );
 
   it("only logs a warning if the address that it advertises is not one of this machine's", async () => {
     const flags = { seeds: "db2:7946", host: "0.0.0.0", advertiseHost: "192.0.2.1" };
@@ -64,9 +67,12 @@ it.each<[string, Flags]>([
   ["a single node that exposes only some ports", { host: "192.0.2.1", grpcHost: "127.0.0.1" }],
   ["a local admin port", { seeds: "db2:7946", host: "192.0.2.1", adminHost: "127.0.0.1" }],
   ["a name that only peers resolve", { seeds: "db2:7946", host: "192.0.2.1", advertiseHost: "db1" }],
-])("the startup check that peers can reach the node accepts %s", async (_, flags) => {
-  expect(await check(flags)).toEqual([]);
-});
+])(
+  "the startup check that peers can reach the node gives no warning for a valid setup (%s)",
+  async (_, flags) => {
+    expect(await check(flags)).toEqual([]);
+  },
+);
 
 it("the startup check that peers can reach the node accepts the example in docs/configuration.md", async () => {
   const example = JSON.parse(blocksOf("docs/configuration.md")[0]!.text) as object;

@@ -124,7 +124,7 @@ describe("setting values", () => {
 });
 
 describe("sizes and durations", () => {
-  it("have units in flags, variables, files and defaults", () => {
+  it("can be written with units, such as 2h or 1GiB, in flags, environment variables and config files", () => {
     const path = file({ hintWindow: "2h", hintSizeMax: "1GiB", ballastSize: 4_096, diskHang: 0 });
     const environment = { COVEY_CACHE_SIZE: "1.5MiB", COVEY_SHUTDOWN_GRACE: "20s" };
     expect(resolve({ diskStallMs: "1m" }, environment, path).config).toMatchObject({
@@ -141,7 +141,7 @@ describe("sizes and durations", () => {
   });
 
   it.each(["10x", "-1s", "10000", "1MiB", "99ms", "6m", "99999999999999999999d"])(
-    "the value %s is refused as a request timeout",
+    "an invalid or out-of-range duration (%s) is refused as a request timeout",
     (text) => {
       expect(() => resolve({}, { COVEY_REQUEST_TIMEOUT: text })).toThrow(
         `requestTimeout = "${text}" (from COVEY_REQUEST_TIMEOUT) must be a duration from 100ms to 5m, with a unit: ms, s, m, h or d`,
@@ -149,11 +149,14 @@ describe("sizes and durations", () => {
     },
   );
 
-  it.each(["1.5", "10s", "5GiB"])("%s is refused as a cache size", (text) => {
-    expect(() => resolve({ cacheBytes: text })).toThrow(
-      `cacheSize = "${text}" (from --cache-size) must be a size from 0 to 4GiB, in whole bytes, or with a unit`,
-    );
-  });
+  it.each(["1.5", "10s", "5GiB"])(
+    "an invalid or out-of-range size (%s) is refused as a cache size",
+    (text) => {
+      expect(() => resolve({ cacheBytes: text })).toThrow(
+        `cacheSize = "${text}" (from --cache-size) must be a size from 0 to 4GiB, in whole bytes, or with a unit`,
+      );
+    },
+  );
 
   it.each([
     [{ requestTimeout: 10_000 }, /^requestTimeout = 10000 \(from .*\) must be a duration /],
@@ -217,7 +220,7 @@ describe("a configuration error is reported in one line", () => {
     [{ httpHeadersTimeoutMs: "40s" }, /^httpHeadersTimeout = 40s must not exceed httpReceiveTimeout = 30s$/],
     [{ memoryBytesMax: "20480" }, /^memorySizeMax = 20KiB must be at least 10 times requestSizeMax = 16MiB$/],
     [{ httpPort: "7000" }, /^httpPort and grpcPort must differ, but both are 7000$/],
-  ])("for %j, which breaks a rule between settings", (flags, message) => {
+  ])("for settings that conflict with each other (%j)", (flags, message) => {
     expect(() => resolve(flags)).toThrow(message);
   });
 

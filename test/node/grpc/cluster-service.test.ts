@@ -38,7 +38,7 @@ describe("the gRPC service covey.v1.Cluster", () => {
     });
   });
 
-  it("returns equal ranges in token order, with two for a partition that has not split yet", async () => {
+  it("lists the partition of each equal-sized hash range in GetTopology, so a partition that spans two ranges appears twice", async () => {
     fixture.cluster.foundedWith = 2;
     const tableOf = async (count: number) => {
       const partitions = Array.from({ length: count }, (_, i) => ({

@@ -88,7 +88,7 @@ describe.each([PUT_ITEM, PIPELINE])("a partly received gRPC message for %s", (pa
   });
 });
 
-it("a write that times out while being received gets status UNKNOWN if it may be a retry (R11)", async () => {
+it("a write whose upload times out gets gRPC status UNKNOWN if an earlier attempt at it may have been applied (R11)", async () => {
   fixture = await startFixture({ intake: { receiveTimeoutMs: 50 } });
   const named = { [OPERATION_ID_METADATA]: "op" };
   expect(await open(PUT_ITEM, named).ended).toBe(UNKNOWN);

@@ -53,7 +53,7 @@ describe("the gRPC stream that multiplexes database calls", () => {
     expect(fixture.database.executions).toEqual([]);
   });
 
-  it("counts running calls against the memory limit, and does not keep their whole message in memory", async () => {
+  it("counts running calls against the memory limit, and does not retain the larger message that they arrived in", async () => {
     fixture = await startFixture();
     const decode = vi.spyOn(covey.v1.PipelineRequest, "decode");
     onTestFinished(() => decode.mockRestore());
@@ -178,7 +178,7 @@ describe("the gRPC stream that multiplexes database calls", () => {
     stream.end();
   });
 
-  it("reports a retried write that it throttles as possibly applied, as an earlier attempt may be (R11)", async () => {
+  it("reports a throttled retry of a write as possibly applied, because an earlier attempt may have succeeded (R11)", async () => {
     const retry = { operation: "PutItem", operationId: "op", retry: true };
     for (const limits of [{ callsInFlightMax: 0 }, { runner: { requestsInFlightMax: 0 } }]) {
       fixture = await startFixture(limits);
@@ -214,7 +214,7 @@ describe("the gRPC stream that multiplexes database calls", () => {
     stream.end();
   });
 
-  it("passes on the partition count that a call assumed, and names a leader only if it is the node's (L18)", async () => {
+  it("tells the client a partition's leader only if the client's partition count is current, and passes that count to the database (L18)", async () => {
     fixture = await startFixture();
     const partitions = Array(3).fill({ replicas: [], leader: "node-b" });
     fixture.cluster.topologyView = { clusterId: "c1", epoch: 1, nodes: [], partitions };

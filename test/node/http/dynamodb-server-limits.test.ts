@@ -10,7 +10,7 @@ import { Endpoint, LIMITS, WAYS, signedRequest } from "./endpoint.js";
 import { expectError } from "./expect-error.js";
 import { rawRequest } from "./raw-client.js";
 
-describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
+describe.each(WAYS)("the DynamoDB endpoint (HTTP parser: %s)", (way) => {
   let endpoint: Endpoint;
 
   beforeEach(async () => {
@@ -129,7 +129,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
       await strict.stop();
     });
 
-    it("a body of several gzip members is decompressed whole, although its trailer gives only the last one's length", async () => {
+    it("a body made of several concatenated gzip streams is decompressed in full", async () => {
       const headers = { ...signedRequest("GetItem"), "content-encoding": "gzip" };
       const body = Buffer.concat([gzipSync(`{"text":"${"x".repeat(1_000)}`), gzipSync('"}')]);
       expect((await endpoint.send({ headers, body })).status).toBe(200);

@@ -4,7 +4,7 @@ import { CoveyError, type ErrorCode } from "../../../core/errors.js";
 import { Endpoint, SIGNED, WAYS, signedRequest } from "./endpoint.js";
 import { expectError } from "./expect-error.js";
 
-describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
+describe.each(WAYS)("the DynamoDB endpoint (HTTP parser: %s)", (way) => {
   let endpoint: Endpoint;
 
   beforeEach(async () => {
@@ -35,7 +35,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
     );
 
     it.each(["hi", "{", '{"a":1}}', "\u0000", "[]", "null", '"text"', "1"])(
-      "body %j is not a JSON object, and gets an error without a message (as of mid-2026)",
+      "a body that is not a JSON object (%j) gets an error without a message (like DynamoDB as of mid-2026)",
       async (body) => {
         const reply = await endpoint.call("GetItem", body);
         expectError(reply, 400, "com.amazon.coral.service#SerializationException", undefined);
@@ -62,7 +62,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
     });
 
     it.each([undefined, "whatever", "DynamoDB_20120810.ListTable", "DynamoDB_20120810.", "Other.GetItem"])(
-      "X-Amz-Target %s gets UnknownOperationException without a message (as of mid-2026)",
+      "an unrecognized X-Amz-Target (%s) gets UnknownOperationException without a message (like DynamoDB as of mid-2026)",
       async (target) => {
         const headers: Record<string, string> = { ...signedRequest("GetItem") };
         delete headers["x-amz-target"];
@@ -73,7 +73,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
       },
     );
 
-    it("headers over 16 KiB get status 400 (as of mid-2026)", async () => {
+    it("headers over 16 KiB get status 400 (like DynamoDB as of mid-2026)", async () => {
       const before = await endpoint.handedOver();
       const long = { one: "x".repeat(8_192), two: "y".repeat(8_192) };
       expect((await endpoint.call("GetItem", {}, long)).status).toBe(400);
@@ -87,7 +87,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
     const unsigned = { "content-type": "application/json", "x-amz-target": "DynamoDB_20120810.GetItem" };
 
     it.each([{}, { authorization: "AWS4" }, { authorization: "Bearer token" }])(
-      "a request with the authentication headers %j gets MissingAuthenticationTokenException",
+      "a request without usable credentials (headers: %j) gets MissingAuthenticationTokenException",
       async (headers) => {
         const reply = await endpoint.send({ headers: { ...unsigned, ...headers }, body: "{}" });
         expectError(

@@ -8,7 +8,7 @@ import { Endpoint, LIMITS, WAYS, signedRequest } from "./endpoint.js";
 import { expectError } from "./expect-error.js";
 import { RawClient, rawRequest } from "./raw-client.js";
 
-describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
+describe.each(WAYS)("the DynamoDB endpoint (HTTP parser: %s)", (way) => {
   let endpoint: Endpoint;
 
   beforeEach(async () => {
@@ -18,7 +18,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
   afterEach(() => endpoint.stop());
 
   describe("a valid request", () => {
-    it("is handed over to node:http only when it is not meant for the custom HTTP parser (the fast path)", async () => {
+    it("is handled by the HTTP parser that this suite is meant to test (Covey's own fast one, or node:http)", async () => {
       await endpoint.call("GetItem", {});
       expect(await endpoint.handedOver()).toBe(way === "fast path" ? 0 : 1);
     });
@@ -57,7 +57,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
       }
     });
 
-    it("for TagResource or UntagResource gets an empty response body (as of mid-2026)", async () => {
+    it("for TagResource or UntagResource gets an empty response body (like DynamoDB as of mid-2026)", async () => {
       for (const operation of ["TagResource", "UntagResource"]) {
         const reply = await endpoint.call(operation, {});
         expect(reply.status).toBe(200);
@@ -140,7 +140,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
     });
 
     it.each(["identity", "gzip;q=0", "br"])(
-      "does not compress a long response for Accept-Encoding: %s",
+      "does not compress a long response if the client accepts no supported compression (Accept-Encoding: %s)",
       async (accepted) => {
         endpoint.database.respond = () => long;
         const reply = await endpoint.call("GetItem", {}, { "accept-encoding": accepted });
@@ -187,7 +187,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
       ["nothing", "deflate", ""],
       ["plain text", "br", "{}"],
     ])(
-      "responds with 500 to a body of %s labeled Content-Encoding: %s (as of mid-2026)",
+      "responds with 500 to a body (%s) that cannot be decoded with its Content-Encoding (%s), like DynamoDB as of mid-2026",
       async (_, coding, body) => {
         const headers = { ...signedRequest("PutItem"), "content-encoding": coding };
         const reply = await endpoint.send({ headers, body });

@@ -12,7 +12,7 @@ it.each([
   "Amz-Sdk-Invocation-Id",
   "Amz-Sdk-Request",
   "Sec-Fetch-Site",
-])("refuses two %s headers, and executes nothing", async (name) => {
+])("a request that repeats a header which must be unique (%s) is refused and not executed", async (name) => {
   const endpoint = await new Endpoint({}).start();
   onTestFinished(() => endpoint.stop());
   const client = await RawClient.connect(endpoint.port);

@@ -51,12 +51,15 @@ describe("an SDK's attempt at a write", () => {
     ["is still under way", undefined],
     ["may have taken effect", new CoveyError("InternalServerError", "lost", { outcome: "unknown" })],
     ["got a response", new CoveyError("ConditionalCheckFailedException", "no")],
-  ])("is treated as a possible duplicate if the previous attempt %s", async (_, error) => {
-    const attempts = new SdkAttempts();
-    const first = await begin(attempts, "attempt=1");
-    if (error !== undefined) expect(await attempts.failed(first, error)).toBe(error);
-    expect(await begin(attempts, "attempt=2")).toMatchObject({ retry: true });
-  });
+  ])(
+    "is treated as a possible duplicate if the previous attempt was not throttled (it %s)",
+    async (_, error) => {
+      const attempts = new SdkAttempts();
+      const first = await begin(attempts, "attempt=1");
+      if (error !== undefined) expect(await attempts.failed(first, error)).toBe(error);
+      expect(await begin(attempts, "attempt=2")).toMatchObject({ retry: true });
+    },
+  );
 
   it("is treated as a possible duplicate once the record of its throttled first attempt is evicted", async () => {
     const attempts = new SdkAttempts(new RefusedAttempts(undefined, 2));
@@ -67,7 +70,7 @@ describe("an SDK's attempt at a write", () => {
   });
 });
 
-describe("when the peer that records a write's throttled attempts does not respond", () => {
+describe("when the peer node that tracks which attempts at a write were throttled does not respond", () => {
   function withSilentKeeper() {
     const send = vi.fn();
     const peers = { clock: new SystemClock(), transport: { send }, keeperOf: () => "keeper" };
@@ -82,7 +85,7 @@ describe("when the peer that records a write's throttled attempts does not respo
     expect(send).toHaveBeenCalledTimes(2);
   });
 
-  it("reads, final attempts and requests without a valid signature do not try to contact that peer", async () => {
+  it("that peer is not contacted for a read, a write that the SDK will not retry, or a request with an unverified signature", async () => {
     const { attempts, send } = withSilentKeeper();
     for (const attempt of [
       await attempts.begin("GetItem", { invocationId: "call", sdkRequest: "attempt=2; max=3" }),

@@ -12,47 +12,56 @@ const FOREIGN = "https://evil.example";
 let endpoint: Endpoint;
 afterEach(() => endpoint.stop());
 
-describe.each(WAYS)("requests from web pages, served by %s", (way) => {
-  beforeEach(async () => {
-    endpoint = await new Endpoint({ way }).start();
-  });
-
-  it.each([
-    ["a foreign origin", { origin: FOREIGN }, /allowedOrigins/],
-    ["an allowed origin with another port", { origin: "https://app.example:444" }, /allowedOrigins/],
-    ["a page that hides its origin", { origin: "null" }, /allowedOrigins/],
-    ["another site, without an origin", { "sec-fetch-site": "cross-site" }, /other origins/],
-    ["another port of this machine, without an origin", { "sec-fetch-site": "same-site" }, /other origins/],
-    ["a host name pointed at this node", { host: "evil.example:8000" }, /allowedHosts/],
-    [
-      "such a name and an origin of that name",
-      { host: "evil.example", origin: "http://evil.example" },
-      /allowedHosts/,
-    ],
-  ])("a request from %s is denied, is not executed and gets no CORS headers", async (_, headers, message) => {
-    const reply = await endpoint.call("GetItem", {}, headers);
-    expect(reply.status).toBe(400);
-    expect(JSON.parse(reply.text)).toEqual({
-      __type: "com.amazon.coral.service#AccessDeniedException",
-      Message: expect.stringMatching(message) as string,
+describe.each(WAYS)(
+  "the DynamoDB endpoint's protection against malicious web pages (HTTP parser: %s)",
+  (way) => {
+    beforeEach(async () => {
+      endpoint = await new Endpoint({ way }).start();
     });
-    expect(reply.headers["access-control-allow-origin"]).toBeUndefined();
-    expect(endpoint.database.calls).toEqual([]);
-  });
 
-  it.each([
-    "127.0.0.1:8000",
-    "203.0.113.7",
-    "[::1]:8000",
-    "LocalHost:8000",
-    "db.localhost",
-    "dynamodb:8000",
-    "a.example",
-    "A.example.:80",
-  ])("a client that uses the host name %s is served", async (host) => {
-    expect((await endpoint.call("GetItem", {}, { host })).status).toBe(200);
-  });
-});
+    it.each([
+      ["a foreign origin", { origin: FOREIGN }, /allowedOrigins/],
+      ["an allowed origin with another port", { origin: "https://app.example:444" }, /allowedOrigins/],
+      ["a page that hides its origin", { origin: "null" }, /allowedOrigins/],
+      ["another site, without an origin", { "sec-fetch-site": "cross-site" }, /other origins/],
+      ["another port of this machine, without an origin", { "sec-fetch-site": "same-site" }, /other origins/],
+      ["a host name pointed at this node", { host: "evil.example:8000" }, /allowedHosts/],
+      [
+        "such a name and an origin of that name",
+        { host: "evil.example", origin: "http://evil.example" },
+        /allowedHosts/,
+      ],
+    ])(
+      "a request from an origin that is not allowed (%s) is denied, is not executed and gets no CORS headers",
+      async (_, headers, message) => {
+        const reply = await endpoint.call("GetItem", {}, headers);
+        expect(reply.status).toBe(400);
+        expect(JSON.parse(reply.text)).toEqual({
+          __type: "com.amazon.coral.service#AccessDeniedException",
+          Message: expect.stringMatching(message) as string,
+        });
+        expect(reply.headers["access-control-allow-origin"]).toBeUndefined();
+        expect(endpoint.database.calls).toEqual([]);
+      },
+    );
+
+    it.each([
+      "127.0.0.1:8000",
+      "203.0.113.7",
+      "[::1]:8000",
+      "LocalHost:8000",
+      "db.localhost",
+      "dynamodb:8000",
+      "a.example",
+      "A.example.:80",
+    ])(
+      "a request whose Host header is an IP address, a local name or an allowed name (%s) is served",
+      async (host) => {
+        expect((await endpoint.call("GetItem", {}, { host })).status).toBe(200);
+      },
+    );
+  },
+);
 
 describe("GET and OPTIONS requests from a browser", () => {
   beforeEach(async () => {
@@ -81,7 +90,7 @@ it("allowedOrigins = * accepts every origin, but an unknown Host header is still
   expect((await endpoint.call("GetItem", {}, { host: "evil.example" })).status).toBe(400);
 });
 
-it("an SDK does not prefix the endpoint's host name with the account or the table", async () => {
+it("the AWS SDK passes the server's Host header check even with account-based endpoints on, as it sends the configured host name unchanged", async () => {
   endpoint = await new Endpoint().start();
   const hosts: (string | undefined)[] = [];
   const client = new DynamoDBClient({

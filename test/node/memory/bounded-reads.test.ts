@@ -109,7 +109,7 @@ it.each<[string, object, number]>([
 );
 
 it.each(RETURNING_WRITES)(
-  "does not start a %s that may return items when the memory for responses is full",
+  "a write that may return items (%s) is refused before it runs if the memory for responses is full",
   async (operation, input) => {
     results.add(results.bytesMax);
     await expect(reads.execute(operation, input, {})).rejects.toThrow(/limit: memory for responses/);

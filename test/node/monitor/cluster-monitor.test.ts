@@ -220,7 +220,7 @@ it("the monitor knows the free disk space of the nodes that reply", async () => 
   expect(NAMES.map(await at("a").freeBytes())).toEqual([77, 77, undefined]);
 });
 
-it("the heat map gains rows in a split, and starts over once a row has to hold more partitions", async () => {
+it("the load heat map adds a row for each new partition, and resets its history when there are so many that rows must be regrouped", async () => {
   const { at, pass, world } = await start();
   const heatWith = async (partitionCount: number) => {
     world.topology = { ...world.topology, partitionCount };

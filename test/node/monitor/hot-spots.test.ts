@@ -49,7 +49,7 @@ it.each<[string, object[], string]>([
   ["the key attributes", [allow("Scan", "*", only("id"))], "mine theirs"],
   ["other attributes", [allow("Scan", "*", only("text"))], ""],
 ])(
-  "the hot key report shows a principal with access to %s only keys that it may scan (H4)",
+  "the hot key report reveals a key's value only if the caller may Scan its table or index (caller has access to %s) (H4)",
   async (_, statements, shown) => {
     const { keys } = (await start()).hot(statements);
     expect(keys).toHaveLength(3);

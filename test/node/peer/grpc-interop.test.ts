@@ -94,7 +94,7 @@ it.each([
   ["application/grpc", 200],
   ["text/plain", 415],
 ])(
-  "a node closes a peer's call with content type %s that announces a huge message and stays open",
+  "a node closes an incoming peer call that declares an oversized message, without waiting for it (content type %s)",
   async (type, code) => {
     const session = connect(`http://${(await peers.node("b")).address}`);
     const stream = session.request({ ":method": "POST", ":path": path, "content-type": type });

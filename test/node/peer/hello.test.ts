@@ -69,11 +69,14 @@ describe("a peer's handshake message", () => {
     ["of another node", { nodeId: "c" }, "wrongNode"],
     ["of another store", { storeId: "other" }, "wrongStore"],
     ["with the id of this node", { nodeId: "b" }, "wrongNode"],
-  ])("%s gets the expected verdict: accepted, or refused with a specific reason", (_name, change, reason) => {
-    expect(validateHello({ ...HELLO, ...change }, EXPECTATION)?.reason).toBe(reason);
-  });
+  ])(
+    "is accepted only if its protocol version and ids are as expected, or else refused with a reason (a handshake %s)",
+    (_name, change, reason) => {
+      expect(validateHello({ ...HELLO, ...change }, EXPECTATION)?.reason).toBe(reason);
+    },
+  );
 
-  it("from an unknown node is refused as an unknown node, or as from another cluster if that applies", () => {
+  it("from an unknown node is refused with the reason unknownNode, or foreignCluster if it names another cluster", () => {
     const outsider = { ...EXPECTATION, peer: undefined };
     expect(validateHello(HELLO, outsider)?.reason).toBe("unknownNode");
     expect(validateHello({ ...HELLO, clusterId: "c2" }, outsider)?.reason).toBe("foreignCluster");

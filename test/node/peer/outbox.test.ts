@@ -45,7 +45,7 @@ describe("the send queue to a peer", () => {
     );
   });
 
-  it("packs messages into frames of limited size, and tells an invalid message from a full queue", () => {
+  it("packs messages into frames of limited size, and reports whether a refused message was invalid or the queue was full", () => {
     const outbox = new Outbox(LIMITS, MEMORY);
     expect(outbox.offer(numbered(1, new Uint8Array(990)))).toBe("taken");
     expect(outbox.offer(numbered(2))).toBe("taken");

@@ -116,7 +116,7 @@ describe("a non-voting replica of the cluster metadata", () => {
     ["starts without a needed secret", [NEW]],
     ["drops a needed secret while its copy is empty", [OLD, NEW]],
   ])(
-    "that %s is not ready until it has the secret that decrypts the table encryption keys",
+    "is not ready until it has the secret that decrypts the table encryption keys (if it %s)",
     async (_what, secrets) => {
       expect(topology.voters).toEqual(["a"]);
       const { services, give } = await start("b", secrets);

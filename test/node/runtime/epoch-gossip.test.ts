@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { EpochGossip } from "../../../node/runtime/epoch-gossip.js";
 import { ManualClock } from "../../support/single-node.js";
 
-test("only the first and last epochs of a burst are gossiped, and none after a stop", () => {
+test("in a burst of topology changes, a node gossips only the first and last version numbers, and none after it stops", () => {
   const clock = new ManualClock();
   const sent: number[] = [];
   const epochs = new EpochGossip({

@@ -48,7 +48,7 @@ it("database files with more partitions than the cluster has are refused and lef
 });
 
 it.each([false, true])(
-  "a node that lost its write-ahead log distrusts its data unless an operator accepts the loss (%s)",
+  "a node that lost its write-ahead log marks its stored data as unreliable, unless an operator has accepted the loss (%s)",
   async (isAccepted) => {
     const running = await start("running", 4);
     await cp(join(parent, "running"), join(parent, "crashed"), { recursive: true });

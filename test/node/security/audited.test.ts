@@ -26,7 +26,7 @@ function shapeAt(shape: Shape | undefined, path: string[]): Shape | undefined {
     : undefined;
 }
 
-it("every operation that changes a table's definition names valid request fields for the audit log", () => {
+it("every operation that changes a table's definition is audited, and the fields chosen for the log exist in its request schema", () => {
   for (const { name, effect, audit, shape } of OPERATIONS) {
     expect(audit !== undefined, name).toBe(effect === "definition");
     for (const path of Object.values(audit?.request ?? {}))

@@ -20,7 +20,7 @@ it("refuses a JSON request with over a million values, not counting commas or br
 });
 
 it.each([0, 1, 2, 3])(
-  "the limit on JSON values treats a quote after %i backslashes as escaped only if that count is odd",
+  "the scan that limits the number of values in a JSON request finds where strings end, even if %i backslashes precede a quote",
   (count) => {
     for (const length of [61, 62, 63, 64, 65, 200]) {
       const json = Buffer.from(`{"a":"${"x".repeat(length)}${"\\".repeat(count)}"${",0".repeat(MANY)}`);

@@ -66,7 +66,7 @@ function anonymousClient(address: string): Client {
 describe.each([
   ["opener", "a", "b"],
   ["acceptor", "b", "a"],
-] as const)("the %s of a TLS connection between two nodes", (_role, suspect, judge) => {
+] as const)("the node at either end (%s) of a TLS connection between two nodes", (_role, suspect, judge) => {
   it.each([
     ["node", { nodeId: "c" }],
     ["store", { storeId: "other" }],
@@ -189,7 +189,7 @@ describe("requests that ask a peer for the identity of its data store", () => {
     ["c", "b"],
     ["a", "c"],
   ])(
-    "from node a to node b fail if the two present the certificates of nodes %s and %s",
+    "fail if either side presents another node's certificate (requester presents %s, responder %s)",
     async (from, to) => {
       await expect
         .poll(asker(await serve(certificatesOf(to, ours())), certificatesOf(from, ours())))

@@ -42,7 +42,7 @@ it.each([
   [60_000, 0],
   [500_000, 1],
 ])(
-  "serves a %i-byte request over TLS, passing %i connections from the fast HTTP parser to node:http",
+  "the HTTPS endpoint serves small and large requests (%i bytes), and falls back to node:http only for large ones (%i fallbacks)",
   async (bytes, handedOver) => {
     const endpoint = await serve();
     const body = JSON.stringify({ text: "x".repeat(bytes) });

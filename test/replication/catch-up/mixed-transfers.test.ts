@@ -77,13 +77,13 @@ async function expectOneSnapshot(before = rowsOf(n1)): Promise<void> {
   expect(rowsOf(n3)).toEqual(isCurrent ? rowsOf(n1) : before);
 }
 
-test("a transfer whose disk stalls is not continued from another snapshot", async () => {
+test("a snapshot transfer that stalls on the receiver's disk never mixes rows from two snapshots", async () => {
   const before = rowsOf(n1);
   await stallFirstChunk();
   await expectOneSnapshot(before);
 });
 
-test("a late reply to a request for entries does not end a transfer", async () => {
+test("a late reply to an earlier request for log entries does not end a snapshot transfer in progress", async () => {
   const before = rowsOf(n1);
   const { to: source } = await stallFirstChunk();
   const { header } = replica().consensus;
@@ -91,7 +91,7 @@ test("a late reply to a request for entries does not end a transfer", async () =
   await expectOneSnapshot(before);
 });
 
-test("a source that restarts and gets the first request again does not continue from a new snapshot", async () => {
+test("a snapshot transfer never mixes two snapshots, even if its sender restarts and gets the first request again", async () => {
   const before = rowsOf(n1);
   const { to, message } = await stallFirstChunk();
   const source = cluster.nodeOf(to);
@@ -102,7 +102,7 @@ test("a source that restarts and gets the first request again does not continue 
   await expectOneSnapshot(before);
 });
 
-test("a repeated chunk does not make its receiver ask twice for each of the rest", async () => {
+test("a duplicate snapshot chunk does not make the receiver request each remaining chunk twice", async () => {
   const { from, message } = await next(isChunk);
   const asked: string[] = [];
   cluster.network.tap = (_from, _to, sent) => {
@@ -114,7 +114,7 @@ test("a repeated chunk does not make its receiver ask twice for each of the rest
   expect(asked).toEqual([...new Set(asked)]);
 });
 
-test("a duplicate last chunk is not mistaken for the reply to a request for entries", async () => {
+test("a duplicate of a snapshot's last chunk is not mistaken for the reply to a request for log entries", async () => {
   const { from, message } = await next(isLastChunk);
   await expectOneSnapshot();
   const { catchUp, consensus } = replica();
@@ -127,7 +127,7 @@ test("a duplicate last chunk is not mistaken for the reply to a request for entr
   await expectOneSnapshot();
 });
 
-test("the last chunk for a replica that was closed does not finish its successor's transfer", async () => {
+test("a replica that was removed and added again does not finish its new snapshot transfer on the old one's last chunk", async () => {
   const { message } = await next(isLastChunk);
   await expectOneSnapshot();
   const system = cluster.configurations[1]!;

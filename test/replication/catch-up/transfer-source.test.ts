@@ -46,11 +46,11 @@ async function isServed(receiver: string): Promise<boolean | undefined> {
   return served;
 }
 
-test("a transfer source refuses a third concurrent receiver", async () => {
+test("a replica that is already sending snapshots to two peers refuses a third", async () => {
   expect(await isServed("n3")).toBe(false);
 });
 
-test("the snapshot of a canceled move does not keep a voter from its copy", async () => {
+test("canceling a replica move frees its snapshot transfer slot, so that another replica can get a snapshot", async () => {
   await configureSource(3, []);
   expect(await isServed("n3")).toBe(true);
 });

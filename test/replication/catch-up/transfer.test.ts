@@ -36,8 +36,8 @@ async function put(world: World, node: ReplicaNode, value: number, operationId: 
   await world.within(8_000, node.driver.write(0, command, { operationId }));
 }
 
-describe("a transfer", () => {
-  test("carries the operations of entries that were trimmed while it was under way", async () => {
+describe("a snapshot transfer between replicas", () => {
+  test("includes the request deduplication data of log entries that are trimmed while it runs", async () => {
     const { world, cluster, nodes } = await threeNodes({ logBytesKept: 1_000, chunkBytesMax: 5 });
     const [source] = nodes;
     for (let i = 1; i <= 10; i++) await put(world, source, i, `before.${i}`);
@@ -64,7 +64,7 @@ describe("a transfer", () => {
     expect(operations).toEqual(Array.from({ length: 10 }, (_, i) => `before.${i + 1}`));
   });
 
-  test("does not come from a move's source that is as far behind as its receiver", async () => {
+  test("does not use the sender chosen by rebalancing if that sender is as far behind as the receiver", async () => {
     const world = new World(1);
     const consensus = { ...DEFAULT_REPLICA_SETTINGS, tailBytesMax: 100 };
     const settings = { logBytesKept: 100, hintBytesMax: 200, consensus };
@@ -87,7 +87,7 @@ describe("a transfer", () => {
     expect(copied).toEqual(behind.map(() => first.driver.replicaOf(0)!.consensus.commitIndex));
   });
 
-  test("that was interrupted cannot be completed by one from a peer that has less than this replica had", async () => {
+  test("that was interrupted cannot be completed by a snapshot that lacks entries the receiver once had", async () => {
     const { world, cluster, nodes } = await threeNodes({});
     const [a, , node] = nodes;
     for (let i = 1; i <= 9; i++) await put(world, a, i, `op.${i}`);
@@ -111,7 +111,7 @@ describe("a transfer", () => {
     expect(consensus.canVote).toBe(false);
   });
 
-  test("that begins during an eventual read does not expose the emptied state to that read", async () => {
+  test("that clears the receiver's data during an eventually consistent read does not make the read miss its row", async () => {
     const { world, cluster, nodes } = await threeNodes({
       logBytesKept: 100,
       hintBytesMax: 200,
@@ -141,7 +141,7 @@ describe("a transfer", () => {
   });
 });
 
-test("an entry that was replaced while it was read for a peer is not handed over as committed", async () => {
+test("an uncommitted log entry that is overwritten while being read for a lagging peer is not sent as committed", async () => {
   const { world, cluster, nodes } = await threeNodes({});
   const [old, next, third] = nodes;
   await put(world, old, 1, "first");

@@ -107,15 +107,18 @@ async function startTransfer(chunkBytesMax: number) {
   };
 }
 
-test.each([1, 2, 3, 4])("a copy has every operation if the log is trimmed after chunk %i", async (count) => {
-  // Each chunk has one row.
-  const { requests, ask, install, reopenTrimmed, missingOperations } = await startTransfer(5);
-  for (let i = 0; i < count; i++) await install(await ask(requests.at(-1)!));
-  await reopenTrimmed(8);
-  expect(await missingOperations()).toEqual([]);
-});
+test.each([1, 2, 3, 4])(
+  "a snapshot transfer delivers all request ids for deduplication if the sender trims its log after chunk %i",
+  async (count) => {
+    // Each chunk has one row.
+    const { requests, ask, install, reopenTrimmed, missingOperations } = await startTransfer(5);
+    for (let i = 0; i < count; i++) await install(await ask(requests.at(-1)!));
+    await reopenTrimmed(8);
+    expect(await missingOperations()).toEqual([]);
+  },
+);
 
-test("a last chunk that overlaps the chunk before it hides no operation", async () => {
+test("a snapshot transfer delivers all request ids for deduplication if its last chunk overlaps the previous one", async () => {
   // A chunk holds ten operations from the log, or all of them once eleven are in a record.
   const { requests, ask, install, reopenTrimmed, missingOperations } = await startTransfer(560);
   const first = await ask(requests[0]!);

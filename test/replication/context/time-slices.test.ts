@@ -8,7 +8,7 @@ import type { CachedStore } from "../../../storage/cache/cached-store.js";
 import { ManualClock } from "../../support/single-node.js";
 import { done, Leader, results } from "../partition/lone-leader.js";
 
-test("a leader stops evaluating when its time is up, and continues in order in the next turn", async () => {
+test("a leader stops executing writes when its time slice ends, and continues in order in the next event loop iteration", async () => {
   const leader = new Leader();
   await leader.open();
   leader.isCached = true;
@@ -33,7 +33,7 @@ test("a leader stops evaluating when its time is up, and continues in order in t
   expect(writes.map(results)).toEqual([done(null), done(1), done(2)]);
 });
 
-test("partitions that do not get time in one turn go first in the next", () => {
+test("partitions that get no CPU time in one event loop iteration go first in the next", () => {
   const clock = new ManualClock();
   const turns: (() => void)[] = [];
   clock.atTurnEnd = (callback) => void turns.push(callback);

@@ -4,7 +4,7 @@ import { DEFAULT_REPLICATION_SETTINGS } from "../../../replication/settings.js";
 import type { CachedStore } from "../../../storage/cache/cached-store.js";
 import { ManualClock } from "../../support/single-node.js";
 
-test("a turn that waited for the disk runs before the acknowledgments of that write are flushed", async () => {
+test("replication work that was queued behind a disk write runs before that write's acknowledgments are sent", async () => {
   const clock = new ManualClock();
   const atTurnEnd: (() => void)[] = [];
   clock.atTurnEnd = (callback) => void atTurnEnd.push(callback);

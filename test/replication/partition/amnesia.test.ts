@@ -46,8 +46,8 @@ async function forgottenWrite(seed: number, options: { readonly distrusted: bool
   return { world, cluster, nodes: [n1, n2, n3] as const, put, read, lastIndex };
 }
 
-describe("a replica that forgot a write which was committed with its help", () => {
-  test("has no vote while the replica that has the write is down, and gets a new copy when that one returns", async () => {
+describe("a replica whose disk lost a committed write that only one other replica has", () => {
+  test("may not vote while the other replica is down, and is rebuilt when that one returns", async () => {
     const { world, cluster, nodes, read, lastIndex } = await forgottenWrite(1, { distrusted: true });
     const [n1, n2, n3] = nodes;
     await world.run(world.nowMs + 10_000);
@@ -65,12 +65,12 @@ describe("a replica that forgot a write which was committed with its help", () =
     expect(await read(n2)).toBe(1_000);
   });
 
-  test("loses the write if it does not know that it forgot something", async () => {
+  test("causes the write to be lost if the data loss goes undetected", async () => {
     const { nodes, read } = await forgottenWrite(1, { distrusted: false });
     expect(await read(nodes[1])).toBe(WRITES - 1);
   });
 
-  test("does not regain its vote from another replica that has also forgotten", async () => {
+  test("does not regain its vote if a second of the three replicas has also lost data", async () => {
     const { world, cluster, nodes, read } = await forgottenWrite(2, { distrusted: true });
     const [n1, n2, n3] = nodes;
     n2.crash({ powerCut: false });
@@ -109,7 +109,7 @@ test("a leader that has lost data steps down, although its links are up, and get
   await world.within(2_000, put(n1, 2_000));
 });
 
-test("two replicas of five that have forgotten what they promised do not wait for each other", async () => {
+test("two of five replicas that both lost their Paxos promises recover without waiting for each other", async () => {
   const world = new World(1);
   const cluster = new ReplicaCluster(world, { nodeCount: 5, partitionCount: 1, replicationFactor: 5 });
   await cluster.start();
@@ -182,7 +182,7 @@ class Forgetful {
   }
 }
 
-describe("recovering a forgotten promise from the other replicas", () => {
+describe("recovering a replica's lost Paxos promise from the other replicas", () => {
   const ballot = (round: number): Ballot => ({ round, nodeId: "b", boot: 1 });
 
   test("takes the highest promise and the most advanced log end, once all of them have replied", () => {
@@ -200,7 +200,7 @@ describe("recovering a forgotten promise from the other replicas", () => {
     expect(replica.recovered()).toEqual({ promised: ballot(5), accepted: { index: 9, ballot: ballot(3) } });
   });
 
-  test("a learner does not wait for a fenced voter, but a voter does", () => {
+  test("waits for a voter that is banned from the cluster only if the recovering replica is itself a voter", () => {
     const known = { promised: ballot(5), accepted: { index: 9, ballot: ballot(5) } };
     const replica = new Forgetful(7, ["d"]);
     replica.hear("b", known.promised, known.accepted);
@@ -210,7 +210,7 @@ describe("recovering a forgotten promise from the other replicas", () => {
     expect(replica.recovered(["b", "c", "d"])).toEqual(known);
   });
 
-  test("ignores replicas that have also forgotten, unless they and this replica form a majority", () => {
+  test("ignores replicas that have also lost theirs, unless they and this replica form a majority", () => {
     const five = ["a", "b", "c", "d", "e"];
     const known = { promised: ballot(5), accepted: { index: 9, ballot: ballot(5) } };
     const replica = new Forgetful(7);

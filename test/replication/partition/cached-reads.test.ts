@@ -40,20 +40,20 @@ test("the cache alone serves no strong read, and no read that would miss an ackn
   expect(cachedX(follower)).not.toBe(1);
 });
 
-test("a replica that has lost its vote does not serve reads from the cache (M7)", async () => {
+test("a replica quarantined for corruption does not serve reads from the cache (M7)", async () => {
   const { follower } = await threeNodes();
   follower.driver.replicaOf(0)!.quarantine(new Error("block checksum mismatch"));
   expect(cachedX(follower)).toBeUndefined();
 });
 
-test("a replica that has lost its vote has no version, so that followers of streams poll", async () => {
+test("a replica quarantined for corruption reports no data version, so stream readers fall back to polling", async () => {
   const { driver } = (await threeNodes()).follower;
   expect(driver.versionOf(0)).toBeGreaterThan(0);
   driver.replicaOf(0)!.quarantine(new Error("block checksum mismatch"));
   expect(driver.versionOf(0)).toBeUndefined();
 });
 
-test("a scrub repairs a row on disk that is still intact in memory (M8)", async () => {
+test("a scrub (comparison of replicas) repairs a row that is corrupt on disk but intact in the cache (M8)", async () => {
   const { world, follower } = await threeNodes();
   const items = { gte: Uint8Array.of(1), lt: Uint8Array.of(2), limit: 1 };
   follower.disk.flip(0, follower.disk.rowsNow(0, items)[0]!, { kind: "silent", position: 0.99 });

@@ -5,7 +5,7 @@ it.each([
   [new RangeError("Maximum call stack size exceeded"), "refused", [1, 0]],
   [new Error("IO error"), "elsewhere", [0, 1]],
 ])(
-  "a read that throws is refused if the cause is a bug, and redirected if it is I/O (%s: %s)",
+  "a read that throws fails if the cause is a bug, and goes to another replica if it is an I/O error (%s: %s)",
   async (error, kind, calls) => {
     const [onBug, readFailed] = [vi.fn(), vi.fn()];
     const options = {

@@ -23,7 +23,7 @@ async function threeNodes(seed: number): Promise<{ world: World; cluster: Replic
 
 const put = (value: number): Uint8Array => encodeCommand({ kind: "put", key: "x", value });
 
-test("replicas that missed an idle partition's last update get it again, although no link broke", async () => {
+test("replicas learn of an idle partition's last commit even if messages were dropped without a disconnect", async () => {
   const { world, cluster } = await threeNodes(1);
   await world.within(2_000, cluster.nodes[0]!.driver.write(0, put(1), {}));
   cluster.network.faults = { ...CALM, lossRate: 1 };
@@ -36,7 +36,7 @@ test("replicas that missed an idle partition's last update get it again, althoug
   }
 });
 
-test("a node whose own replica is incomplete, and knows only a leader that is gone, still serves writes", async () => {
+test("a node that crashed during a snapshot transfer still serves writes, even if the last leader it knew is down", async () => {
   const { world, cluster } = await threeNodes(2);
   const [a, b] = cluster.nodes as [never, never] as unknown as typeof cluster.nodes;
   await world.within(2_000, a!.driver.write(1, put(1), {}));

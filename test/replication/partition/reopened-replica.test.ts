@@ -4,7 +4,7 @@ import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
 import { encodeCommand, RegisterMachine } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
-test("a reopened replica reports that its outbox may have rows", async () => {
+test("a replica that is removed from a node and added again triggers a check for undelivered global index updates", async () => {
   const world = new World(1);
   const noticed: number[] = [];
   const cluster = new ReplicaCluster(world, {
@@ -29,7 +29,7 @@ test("a reopened replica reports that its outbox may have rows", async () => {
   expect(noticed).toEqual([0]);
 });
 
-test("corrupt data of a partition that has moved away is reported for deletion", async () => {
+test("leftover data of a partition that moved to other nodes is listed for deletion even if it is corrupt", async () => {
   const world = new World(1);
   const cluster = new ReplicaCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
   await cluster.start();

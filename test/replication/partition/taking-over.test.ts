@@ -21,7 +21,7 @@ function replica(voters: readonly string[], restored: { commitIndex: number; pro
   });
 }
 
-test("a candidate does not become leader if its source has trimmed the entries that it needs", () => {
+test("a candidate does not become leader if the voter whose log it fetches has trimmed the needed entries", () => {
   const candidate = replica(["n1", "n2", "n3"], { commitIndex: 3, promised: old });
   candidate.campaign(0, { skipPreVote: true });
   const { write } = candidate.takeOutput();

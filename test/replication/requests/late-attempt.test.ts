@@ -5,7 +5,7 @@ import { World } from "../../simulator/world/world.js";
 
 const put = (value: number): Uint8Array => encodeCommand({ kind: "put", key: "x", value });
 
-test("a delayed attempt does not write after its operation has returned a negative result", async () => {
+test("a delayed attempt of a conditional write is not applied after the client was told that the condition failed", async () => {
   const world = new World(1);
   const cluster = new ReplicaCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
   await cluster.start();
@@ -41,7 +41,7 @@ test("a delayed attempt does not write after its operation has returned a negati
   expect(decodeRead(read)).toEqual([5]);
 });
 
-test("only a write with an operation id can be a retry", async () => {
+test("a retried write's failed condition is recorded in the log only if the write has an idempotency id", async () => {
   const world = new World(1);
   const cluster = new ReplicaCluster(world, { nodeCount: 1, partitionCount: 1, replicationFactor: 1 });
   await cluster.start();
@@ -57,7 +57,7 @@ test("only a write with an operation id can be a retry", async () => {
 });
 
 test.each([0, 1_000])(
-  "a write from before the machine was suspended is refused %i ms afterward",
+  "a write begun before the machine was suspended for an hour fails with an unknown outcome %i ms after it resumes",
   async (ms) => {
     const world = new World(1);
     const cluster = new ReplicaCluster(world, { nodeCount: 1, partitionCount: 1, replicationFactor: 1 });

@@ -3,7 +3,7 @@ import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
 import { encodeCommand } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
-test("an idle partition is scrubbed after its leader, which is not its first voter, has restarted", async () => {
+test("an idle partition's replicas are still compared periodically after its leader, not the preferred one, restarts", async () => {
   const world = new World(1);
   const settings = { scrubIntervalMs: 1_000 };
   const cluster = new ReplicaCluster(world, {

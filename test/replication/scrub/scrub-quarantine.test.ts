@@ -67,7 +67,7 @@ describe("a corrupt record, found when its node starts", () => {
     ["the applied index", APPLIED_KEY],
     ["the promise", PROMISE_KEY],
   ] as const) {
-    test(`${what}: the replica has no vote until a transfer has replaced its data`, async () => {
+    test(`${what}: the replica may not vote until a peer's snapshot has replaced its data`, async () => {
       const fixture = await threeNodes(1);
       const { world, cluster, nodes } = fixture;
       const victim = nodes[2];
@@ -90,7 +90,7 @@ describe("a corrupt record, found when its node starts", () => {
     });
   }
 
-  test("a corrupt block that is still read after each copy stops the node, instead of causing endless copies", async () => {
+  test("stops the node if the corruption persists after each rebuild from a peer, instead of rebuilding forever", async () => {
     const { world, cluster, nodes } = await threeNodes(1);
     const victim = nodes[2];
     victim.crash({ powerCut: false });
@@ -103,7 +103,7 @@ describe("a corrupt record, found when its node starts", () => {
     expect(victim.isUp).toBe(false);
   });
 
-  test("a replica that had accepted more than anybody has applied waits, and the others commit without it", async () => {
+  test("keeps the replica from voting until a peer can send a snapshot with every entry that it had accepted", async () => {
     const fixture = await threeNodes(2);
     const { world, cluster, network } = { ...fixture, network: fixture.cluster.network };
     const { nodes } = fixture;
@@ -128,7 +128,7 @@ describe("a corrupt record, found when its node starts", () => {
     expect((await readAll(fixture, nodes[2]))[0]).toBe(7);
   });
 
-  test("a replica that forgot its promise does not vote while one of the others cannot be asked for it", async () => {
+  test("keeps the replica from voting while any peer is down, if the record held its Paxos promise", async () => {
     const fixture = await threeNodes(3);
     const { world, cluster, nodes } = fixture;
     for (const node of [nodes[0], nodes[2]]) node.crash({ powerCut: false });
@@ -143,7 +143,7 @@ describe("a corrupt record, found when its node starts", () => {
   });
 });
 
-test("a corrupt entry is not served to a peer, and its replica has no vote until it gets a new copy", async () => {
+test("a corrupt log entry is not sent to a peer, and its replica may not vote until it is rebuilt", async () => {
   const fixture = await threeNodes(4);
   const { world, cluster, nodes } = fixture;
   await flipBit(world, nodes[0], { family: 0, key: logKey(5), bit: 37 });
@@ -159,8 +159,8 @@ test("a corrupt entry is not served to a peer, and its replica has no vote until
   for (const node of nodes) expect(await readAll(fixture, node)).toEqual(expected);
 });
 
-describe("a stored record", () => {
-  test("of the log is refused when any bit of it or of its index is flipped", () => {
+describe("decoding a stored replication record", () => {
+  test("reports a log entry as corrupt if any bit of it or of its index is flipped", () => {
     const ballot = { round: 3, nodeId: "n1", boot: 2 };
     const key = logKey(2 ** 33 + 5);
     const value = encodeLogEntry({ index: 2 ** 33 + 5, ballot, bytes: Buffer.from("an entry") });
@@ -175,7 +175,7 @@ describe("a stored record", () => {
       expect(() => decodeLogEntry(flipped(key, bit), value)).toThrow(CorruptRecordError);
   });
 
-  test("of a promise is refused when any bit of it is flipped, and when it is cut", () => {
+  test("reports a Paxos promise as corrupt if any bit of it is flipped, or if it is truncated", () => {
     const value = encodeBallot({ round: 3, nodeId: "n1", boot: 2 });
     for (let bit = 0; bit < value.length * 8; bit++)
       expect(() => decodeBallot(flipped(value, bit))).toThrow(CorruptRecordError);
@@ -191,7 +191,7 @@ function flipped(bytes: Uint8Array, bit: number): Uint8Array {
   return copy;
 }
 
-test("a partition does not wait for a leader that lost its vote, and that replica gets its data back", async () => {
+test("a partition keeps accepting writes when its leader is quarantined as corrupt, and that replica is rebuilt", async () => {
   const fixture = await threeNodes(3);
   const { world, nodes } = fixture;
   const leader = nodes.find((node) => replicaOf(node).isLeading)!;
@@ -205,7 +205,7 @@ test("a partition does not wait for a leader that lost its vote, and that replic
   expect(replicaOf(leader).canVote).toBe(true);
 });
 
-test("a replica that had accepted what nobody else has gets its data back although nobody writes", async () => {
+test("a corrupt replica that had accepted entries that no peer has is rebuilt even if the partition is idle", async () => {
   const { world, nodes } = await threeNodes(5);
   const leader = nodes.find((node) => replicaOf(node).isLeading)!;
   const { lastIndex, lastBallot } = replicaOf(leader);
@@ -250,7 +250,7 @@ test("a replica that lost its data takes its peers' log, even if its own is long
   expect(replicaOf(others[0]!).promised).toEqual(before);
 });
 
-test("a replica that loses its vote while it catches up switches to a transfer", async () => {
+test("a replica that is found corrupt while it fetches missed log entries switches to a snapshot transfer", async () => {
   const fixture = await threeNodes(4, { chunkBytesMax: 200 });
   const { world, cluster, nodes } = fixture;
   const victim = nodes[2];

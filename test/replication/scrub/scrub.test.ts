@@ -68,8 +68,8 @@ function expectSameStates({ nodes }: Fixture): void {
   for (const node of nodes) expect(stateOf(node)).toEqual(stateOf(nodes[0]));
 }
 
-describe("a scrub of healthy replicas", () => {
-  test("stops yielding to clients before its requests time out (S25)", async () => {
+describe("a scrub (background comparison) of three healthy replicas", () => {
+  test("on overloaded nodes stops pausing for client traffic, so that it finishes before it times out (S25)", async () => {
     const fixture = await threeNodes(1, { scrubReplyTimeoutMs: 5_000 });
     await write(fixture, { kind: "putAll", keys: Array.from({ length: 640 }, (_, i) => `k${i}`), value: 1 });
     // On a saturated node, each page waits a second.
@@ -256,7 +256,7 @@ describe("a row that is wrong on one replica", () => {
   });
 });
 
-test("two replicas that differ, with the third away, are left alone until it is back", async () => {
+test("a scrub repairs neither of two differing replicas until the third is back to break the tie", async () => {
   const fixture = await threeNodes(30);
   const { world, cluster, nodes } = fixture;
   await fill(fixture, 30);
@@ -273,7 +273,7 @@ test("two replicas that differ, with the third away, are left alone until it is 
   expectSameStates(fixture);
 });
 
-test("when all three replicas differ, one is quarantined and copied, and the resulting majority heals the last", async () => {
+test("if a scrub finds that all three replicas differ, one is rebuilt from a peer, and those two then repair the third", async () => {
   const fixture = await threeNodes(31);
   const { world, nodes } = fixture;
   await fill(fixture, 30);

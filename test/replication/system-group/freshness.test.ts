@@ -26,7 +26,7 @@ async function succeed(): Promise<void> {
   await turn();
 }
 
-test("callers share a refresh, but only one that began after they arrived", async () => {
+test("requests that need current cluster metadata share a refresh, but only one that began after they arrived", async () => {
   const [first, second, third] = [freshness.current(), freshness.current(), freshness.current()];
   await succeed();
   expect([await isPending(first), await isPending(second)]).toEqual([false, true]);
@@ -45,21 +45,21 @@ test("a copy of the system group is refreshed in the background while in use, an
   expect(await isPending(freshness.recent())).toBe(true);
 });
 
-test("a node that stops refuses its callers, and does not let them use the old copy", async () => {
+test("a stopping node fails requests that wait for a metadata refresh, instead of giving them stale metadata", async () => {
   const waiting = freshness.current();
   freshness.stop();
   await expect(waiting).rejects.toThrow("this node is stopping");
   expect(await isPending(freshness.recent())).toBe(true);
 });
 
-test("the wall clock reveals that the copy is old after the machine was suspended", async () => {
+test("cached cluster metadata counts as stale after a machine suspension, detected as a jump of the wall clock", async () => {
   void freshness.current();
   await succeed();
   clock.wallMs = () => clock.nowMs + 60_000;
   expect(await isPending(freshness.recent())).toBe(true);
 });
 
-test("a freeze during a refresh neither confirms the copy nor counts as being cut off", async () => {
+test("requests keep waiting for fresh cluster metadata if the process was frozen during the last refresh", async () => {
   void freshness.current();
   clock.advance(60_000);
   const wait = freshness.recent();
@@ -67,7 +67,7 @@ test("a freeze during a refresh neither confirms the copy nor counts as being cu
   expect([await isPending(wait), await isPending(freshness.recent())]).toEqual([true, true]);
 });
 
-test("a node that cannot refresh for ten seconds uses its copy until it can", async () => {
+test("a node that cannot refresh the cluster metadata for ten seconds uses its cached copy until a refresh succeeds", async () => {
   const wait = freshness.current();
   for (let second = 0; second < 10; second++) {
     running.shift()!.reject(new CoveyError("ServiceUnavailable", "no majority"));

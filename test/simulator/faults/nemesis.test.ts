@@ -4,7 +4,7 @@ import { World } from "../world/world.js";
 import { describeFault } from "./faults.js";
 import { Nemesis } from "./nemesis.js";
 
-test("a crash that was healed early does not restart a node that is killed later", async () => {
+test("the fault injector cancels its scheduled restart if a crash is ended early, so a node killed later stays down", async () => {
   const world = new World(1);
   const cluster = new ReplicaCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
   await cluster.start();

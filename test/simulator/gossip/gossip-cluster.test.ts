@@ -46,7 +46,7 @@ test("the same seed gives the same gossip run, and another seed a different one"
   expect(trace(5)).not.toBe(trace(6));
 });
 
-test("nodes that know only the first one come to know each other", () => {
+test("nodes that know only the first node's address all discover each other", () => {
   const cluster = settled({ nodeCount: 20, loss: 0.05 });
   for (let observer = 0; observer < 20; observer++) {
     expect(
@@ -66,7 +66,7 @@ test("a crash in a cluster of 3 to 10 nodes is known to all within 8 seconds in 
   }
 });
 
-test("nobody is declared dead at 5 % loss", () => {
+test("no node is declared dead at 5 % packet loss", () => {
   const alarms = falseAlarms({ seed: 2, nodeCount: 5, config: DEFAULTS, loss: 0.05, minutes: 60 });
   expect(alarms.deaths).toBe(0);
 });
@@ -83,7 +83,7 @@ describe("a node that handles packets late", () => {
   const alarms = (config: GossipConfig) =>
     falseAlarms({ seed: 4, nodeCount: 5, config, loss: 0, minutes: 20, slow }).suspicionsOfHealthy;
 
-  test("accuses ten times as many healthy members without Lifeguard as with it", () => {
+  test("suspects over ten times as many healthy members without SWIM's Lifeguard extensions as with them", () => {
     const off = gossipConfig({
       localHealthMax: 0,
       suspicionMaxMultiplier: 1,
@@ -96,7 +96,7 @@ describe("a node that handles packets late", () => {
   });
 });
 
-test("probes fail as often as SWIM's formula says when TCP does not help", () => {
+test("under packet loss and without the TCP fallback, probes fail as often as SWIM's formula predicts", () => {
   const config = gossipConfig({ streamProbe: false, localHealthMax: 0, confirmEarly: false });
   const { probeFailures } = falseAlarms({ seed: 5, nodeCount: 20, config, loss: 0.2, minutes: 10 });
   const expected = probeFailureExpected(0.2, config.indirectProbes);

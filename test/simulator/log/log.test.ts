@@ -7,8 +7,8 @@ import { runTestSeeds } from "../seeds/test-seeds.js";
 
 const SEEDS = 120;
 
-describe("the simulator", () => {
-  test("finds no violation", async () => {
+describe("the simulation of log replication under random faults", () => {
+  test("finds no invariant violation", async () => {
     const others = ["scrubs", "rows healed", "quarantines", "quorum reads", "stand-ins asked"];
     const happened = [
       "transfers",
@@ -27,7 +27,7 @@ describe("the simulator", () => {
   });
 
   test.each([139, 6_000_092])(
-    "seed %i: a node on an older data directory accepts no reply that was meant for another start",
+    "seed %i: a node restarted on a rolled-back data directory accepts no reply meant for an earlier process",
     async (seed) => {
       await expect(runChaos({ seed })).resolves.toBeDefined();
     },

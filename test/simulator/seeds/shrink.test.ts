@@ -35,7 +35,7 @@ test("lists of numbers are written as ranges and read back", () => {
     expect(parseNumbers(formatNumbers(numbers))).toEqual(numbers);
 });
 
-test("the faults of a seed are the same each time and numbered in order of time", () => {
+test("a random seed always generates the same faults, numbered in order of time", () => {
   const draw = (): ReturnType<typeof drawFaults> =>
     drawFaults(new SeededRandom(5), { nodeCount: 3, chaosMs: 12_000, flipsBits: false });
   const faults = draw();

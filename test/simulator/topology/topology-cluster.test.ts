@@ -75,7 +75,7 @@ describe("a cluster whose topology changes", () => {
     },
   );
 
-  test("has new nodes copy from the replicas that the schedule chose, which spares the leaders", async () => {
+  test("has a new node fetch snapshots from the replicas that rebalancing chose, to keep load off the leaders", async () => {
     await startWithItems();
     const sources: { asked: string; named: string | undefined }[] = [];
     cluster.network.tap = (from, to, message) => {
@@ -91,7 +91,7 @@ describe("a cluster whose topology changes", () => {
     expect(sources.filter(({ asked, named }) => asked !== named)).toEqual([]);
   });
 
-  test("has a newcomer ask for a copy as soon as it is a learner (S26)", async () => {
+  test("has a new node request a partition's snapshot as soon as it becomes a learner of it (S26)", async () => {
     await startWithItems();
     const newcomer = cluster.add();
     const asked = new Set<number>();
@@ -116,7 +116,7 @@ describe("a cluster whose topology changes", () => {
     expect(cluster.newest.voters).not.toContain("n2");
   });
 
-  test("stops a member that was dropped before it had heard that it was admitted", async () => {
+  test("shuts down a new node that was decommissioned before it learned that it had joined", async () => {
     await startWithItems();
     const node = cluster.add();
     cluster.network.intercept = ({ to }) => to === node.name;

@@ -45,7 +45,7 @@ beforeEach(async () => {
   await run(cluster.createTable(tableWithIndexes(TableName, 0)));
 });
 
-it("lists the closed shard, and two open ones as its children", async () => {
+it("after a partition split, DescribeStream lists the old shard as closed, with two open child shards", async () => {
   type Shard = { ShardId: string; ParentShardId?: string; SequenceNumberRange: object };
   const { Streams } = await run(cluster.insist<{ Streams: object[] }>("ListStreams", { TableName }));
   const shards = async (more = {}): Promise<Shard[]> => {
@@ -69,7 +69,7 @@ it("lists the closed shard, and two open ones as its children", async () => {
   expect(await shards({ ShardFilter: { Type: "CHILD_SHARDS", ShardId } })).toEqual(all.slice(1));
 });
 
-it("copies large items in small steps, even right after many small ones", async () => {
+it("a partition split copies large items in batches of limited size, even right after many small items", async () => {
   const itemBytes = 20_000;
   await run(cluster.createTable(tableRequest("Large", "pk:S")));
   for (let i = 0; i < 100; i++) await put(`k${i}`, "");
@@ -79,7 +79,7 @@ it("copies large items in small steps, even right after many small ones", async 
   expect(childBytesMax).toBeLessThan(50 * itemBytes);
 });
 
-it("does not show a session an old item on a node that has missed the split (L18)", async () => {
+it("a node that missed a partition split does not return a stale item to a client session that may have written since (L18)", async () => {
   const pk = keyIn(1, { options: cluster.options, partitionCount: 2 });
   await put(pk, "old");
   await startSplit();

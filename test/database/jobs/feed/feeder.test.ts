@@ -66,7 +66,7 @@ describe("the sender of changes to global index partitions", () => {
     source = new Source();
   });
 
-  it("sends low-priority changes to a limited number of partitions at once, and reports no stall for the rest", () => {
+  it("sends backfill changes to only a few partitions at once, and does not report those waiting their turn as stalled", () => {
     for (const target of [1, 2, 3]) source.change(at(target), target, 100, true);
     source.read();
     const { feeder } = source;
@@ -79,7 +79,7 @@ describe("the sender of changes to global index partitions", () => {
     expect(feeder.waitingSinceMs).toBe(0);
   });
 
-  it("sends each partition its changes oldest first, with the log position up to which they are complete", () => {
+  it("sends each partition its changes oldest first, along with the log position that the batch covers up to", () => {
     source.change(at(1), 3);
     source.change(at(2), 4);
     source.change(at(3), 3);
@@ -207,7 +207,7 @@ describe("the sender of changes to global index partitions", () => {
       expect(targets()).toEqual([3]);
     });
 
-    it("next serves the partition that has waited longest", () => {
+    it("sends the next batch to the partition that has waited longest", () => {
       for (const target of [3, 4, 5]) source.change(at(2), target, 100, true);
       expect(targets()).toEqual([]);
       source.feeder.acknowledged(3, at(1), 0);
@@ -222,19 +222,19 @@ describe("the sender of changes to global index partitions", () => {
       expect(targets()).toEqual([]);
     });
 
-    it("resends a failed batch without making it wait its turn again", () => {
+    it("resends a failed batch without sending it to the back of the queue", () => {
       source.feeder.failed(3);
       expect(targets()).toEqual([4, 3]);
       source.feeder.acknowledged(4, at(1), 0);
       expect(targets()).toEqual([5]);
     });
 
-    it("sends a batch out of turn once more than 512 KiB are held back in total", () => {
+    it("sends a batch early once more than 512 KiB of changes are waiting in total", () => {
       for (const target of [4, 5, 6]) source.change(at(2), target, 200_000, true);
       expect(targets()).toEqual([4]);
     });
 
-    it("sends a full batch without waiting for its turn", () => {
+    it("sends a full batch at once, ahead of other waiting partitions", () => {
       for (const index of [2, 3]) source.change(at(index), 5, 300_000, true);
       expect(targets()).toEqual([5]);
     });

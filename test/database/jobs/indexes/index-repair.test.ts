@@ -116,7 +116,7 @@ describe("the job that checks and repairs global indexes", () => {
     expect(await shown(RecordKind.globalIndex)).toContainEqual(expect.stringContaining("changed"));
   });
 
-  it("recreates missing index rows, and reports them as errors unless a disaster recovery explains them", async () => {
+  it("recreates missing index rows, and counts and logs them as errors when there has been no disaster recovery", async () => {
     const count = await lose(RecordKind.globalIndex);
     await repair(table().id);
     expect(job.wrongRows).toBe(count);

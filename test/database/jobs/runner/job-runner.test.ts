@@ -72,7 +72,7 @@ it.each([
   ["leader", true, [0, 1, 2, 3]],
   ["leader", false, [3]],
 ] as const)(
-  "runs overdue tasks and those it owns as %s (leading: %s)",
+  "a node runs a background task only if the task is assigned to it or is overdue (assigned to: %s, node is leader: %s)",
   async (owner, isLeading, expected) => {
     node.partitions.isProposing = isLeading;
     const ran: number[] = [];
@@ -82,7 +82,7 @@ it.each([
   },
 );
 
-it("a node checks only its own background tasks for being due, and continues if one check fails", async () => {
+it("a node checks whether a background task is due only if it owns the task, and continues if one check fails", async () => {
   const checked: number[] = [];
   const ran: number[] = [];
   await start({
@@ -185,7 +185,7 @@ it.each<[string, Partial<Job>]>([
 });
 
 it.each(["succeeds", "is given up"])(
-  "a job that reports errors from work outside its tasks is shown as failing until that work %s",
+  "a background job that reports its own errors to the job runner is shown as failing until the failed work %s",
   async (end) => {
     const runner = start({});
     for (let i = 0; i < 10; i++) {

@@ -130,19 +130,22 @@ describe("DescribeBackup", () => {
   );
 });
 
-it.each([Infinity, -1e308])("a restore or export time of %d is refused as a client error", async (time) => {
-  const { database } = await BackupNode.start();
-  for (const [operation, input] of [
-    [
-      "RestoreTableToPointInTime",
-      { SourceTableName: TableName, TargetTableName: "New", RestoreDateTime: time },
-    ],
-    ["ExportTableToPointInTime", { TableArn: TableName, S3Bucket: "data", ExportTime: time }],
-  ] as const)
-    await expect(database.execute(operation, input, {})).rejects.toMatchObject({
-      code: "SerializationException",
-    });
-});
+it.each([Infinity, -1e308])(
+  "a restore or export to an out-of-range timestamp (%d) is refused with SerializationException",
+  async (time) => {
+    const { database } = await BackupNode.start();
+    for (const [operation, input] of [
+      [
+        "RestoreTableToPointInTime",
+        { SourceTableName: TableName, TargetTableName: "New", RestoreDateTime: time },
+      ],
+      ["ExportTableToPointInTime", { TableArn: TableName, S3Bucket: "data", ExportTime: time }],
+    ] as const)
+      await expect(database.execute(operation, input, {})).rejects.toMatchObject({
+        code: "SerializationException",
+      });
+  },
+);
 
 it("ListBackups filters by table, time and type, and can page on from a backup that was since deleted", async () => {
   const node = await BackupNode.start();
@@ -245,7 +248,7 @@ describe("continuous backups", () => {
     });
   });
 
-  it("keep an idle table's latest restorable time current while it is polled, without an upload per call", async () => {
+  it("keep an idle table's LatestRestorableDateTime recent while a client polls it, without uploading on every poll", async () => {
     const node = await BackupNode.start();
     await node.enableRecovery();
     await runFor(node.clock, 20_000);

@@ -15,7 +15,7 @@ async function withRecovery(): Promise<BackupNode> {
 
 const untilGone = (node: BackupNode) => node.until(() => node.tables.byName(TableName) === undefined);
 
-it("a table with point-in-time recovery stays DELETING until its system backup is stored", async () => {
+it("a deleted table with point-in-time recovery stays DELETING until its automatic final backup is stored", async () => {
   const node = await withRecovery();
   const release = node.holdWrites("/backups/");
   await node.run("DeleteTable", { TableName });
@@ -148,7 +148,7 @@ const DAMAGE = ["/log/", "/base/"].flatMap((part) =>
 );
 
 it.each(DAMAGE)(
-  "a deleted table still gets a readable final backup if an earlier backup file in %s is %s",
+  "a deleted table still gets a readable final backup if an earlier backup file is damaged (folder: %s, damage: %s)",
   async (part, how) => {
     const node = await withDamage(part, how);
     await node.run("DeleteTable", { TableName });
@@ -160,7 +160,7 @@ it.each(DAMAGE)(
 );
 
 it.each(DAMAGE)(
-  "a new backup does not reuse an earlier backup file in %s that a verification found to be %s",
+  "a new backup does not reuse an earlier backup file that a verification found damaged (folder: %s, damage: %s)",
   async (part, how) => {
     const node = await withDamage(part, how);
     const { verifications } = node.database.backup;

@@ -77,11 +77,11 @@ async function imported(files: Files, more: object = {}) {
   return { node, description, errors, items: await node.itemsOf("New") };
 }
 
-describe("an import loads the items exactly", () => {
+describe("ImportTable loads all items unchanged", () => {
   it.each([
     ["DYNAMODB_JSON", JSON.stringify({ Item: EVERY_TYPE })],
     ["ION", EVERY_TYPE_IN_ION],
-  ])("from %s", async (InputFormat, text) => {
+  ])("from files in the format %s", async (InputFormat, text) => {
     const { node, description, items } = await imported(
       { "1.gz": gzipSync(`${text}\n\n`), "folder/empty": "" },
       { InputFormat, InputCompressionType: "GZIP" },
@@ -389,7 +389,7 @@ describe("import requests", () => {
     expect(Buffer.from(node.group.list("bulk-job/import/")[0]!.value).toString()).not.toContain("stray");
   });
 
-  it("are dropped from the import history early if they are large, because every node keeps it in memory", async () => {
+  it("that are very large cause finished imports to be forgotten early, to limit the memory that the import history uses", async () => {
     const node = nodeWith({});
     const InputFormatOptions = { Csv: { HeaderList: ["\u0001".repeat(65_000)] } };
     for (let i = 0; i < 14; i++) {

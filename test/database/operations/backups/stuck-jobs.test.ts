@@ -149,7 +149,7 @@ describe("a restore, import, export or verification that cannot succeed", () => 
   });
 });
 
-describe("a job that is taken over from a failed node", () => {
+describe("a restore, import, export or verification that another node takes over after a node failure", () => {
   /** Makes it look as if another process had claimed the job and died, and waits until this one has taken it over. */
   async function loseOwner(node: ArchivedNode, kind: Kind, update: JobUpdate<unknown> = {}): Promise<void> {
     const jobs = jobsOf(node, kind);
@@ -259,7 +259,7 @@ describe("the object store's internal path", () => {
 describe("an operator", () => {
   const cancel = (node: ArchivedNode, id: string) => runThrough(node.clock, node.database.jobs.cancel(id));
 
-  it.each(KINDS)("can cancel a running %s during an object store outage", async (kind) => {
+  it.each(KINDS)("can cancel a running job during an object store outage: %s", async (kind) => {
     const node = await startNode();
     onRead(node, away);
     await start(node, kind);

@@ -91,16 +91,16 @@ describe("CreateTable with global indexes", () => {
       "four partition and four sort attributes",
       keyed("a:HASH b:HASH c:HASH d:HASH e:RANGE f:RANGE g:RANGE h:RANGE"),
     ],
-    ["the key of the table", keyed("pk:HASH")],
+    ["an index with the same key as the table", keyed("pk:HASH")],
     ["a name of 255 characters", withIndexes([colorIndex("n".repeat(255))])],
     [
-      "100 included attributes in all",
+      "100 projected attributes across all indexes",
       projecting(...Array.from({ length: 5 }, () => including(...attributes(20)))),
     ],
-    ["included attributes that are keys", projecting(including("color", "pk", "a"))],
+    ["key attributes listed in NonKeyAttributes", projecting(including("color", "pk", "a"))],
   ];
   for (const [what, input] of accepted) {
-    it(`accepts ${what}`, async () => {
+    it(`accepts a valid index definition: ${what}`, async () => {
       await sdk.run("CreateTable", input);
       expect(await described()).toHaveLength(
         (input as { GlobalSecondaryIndexes: [] }).GlobalSecondaryIndexes.length,
@@ -122,7 +122,7 @@ describe("CreateTable with global indexes", () => {
   });
 });
 
-describe("CreateTable refuses global indexes with", () => {
+describe("CreateTable refuses an invalid global index definition:", () => {
   let sdk: SdkNode;
   beforeAll(async () => {
     sdk = await SdkNode.start();
@@ -138,7 +138,11 @@ describe("CreateTable refuses global indexes with", () => {
   const violatedIn = (member: string, value: string, rule: string) =>
     violated(`globalSecondaryIndexes.1.member.${member}`, value, rule);
   const refused: [string, object, string][] = [
-    ["an empty list", withIndexes([]), `${INVALID}List of GlobalSecondaryIndexes is empty`],
+    [
+      "an empty GlobalSecondaryIndexes list",
+      withIndexes([]),
+      `${INVALID}List of GlobalSecondaryIndexes is empty`,
+    ],
     [
       "21 indexes",
       withIndexes(indexes(21)),
@@ -158,12 +162,12 @@ describe("CreateTable refuses global indexes with", () => {
       `${INVALID}Duplicate index name: same`,
     ],
     [
-      "a short name",
+      "a name under 3 characters",
       withIndexes([colorIndex("nn")]),
       violatedIn("indexName", "'nn'", "have length greater than or equal to 3"),
     ],
     [
-      "a long name",
+      "a name over 255 characters",
       withIndexes([colorIndex("n".repeat(256))]),
       violatedIn("indexName", `'${"n".repeat(256)}'`, "have length less than or equal to 255"),
     ],
@@ -193,12 +197,12 @@ describe("CreateTable refuses global indexes with", () => {
       violatedIn("keySchema.1.member.keyType", "'OTHER'", "satisfy enum value set: [HASH, RANGE]"),
     ],
     [
-      "a key that is not defined",
+      "a key that is missing from AttributeDefinitions",
       withIndexes([colorIndex("byKey", { KeySchema: [{ AttributeName: "other", KeyType: "HASH" }] })]),
       `${INVALID}Some index key attributes are not defined in AttributeDefinitions. Keys: [other], AttributeDefinitions: [pk, color]`,
     ],
     [
-      "an unused definition, reported before an invalid projection",
+      "an unused attribute definition, which is reported before an invalid projection",
       { ...projecting({}), AttributeDefinitions: definitions("pk", "color", "other") },
       `${INVALID}Some AttributeDefinitions are not used. AttributeDefinitions: [pk, color, other], keys used: [pk, color]`,
     ],
@@ -208,12 +212,12 @@ describe("CreateTable refuses global indexes with", () => {
       "Attribute Name is duplicated: color",
     ],
     [
-      "a sort key first",
+      "a key schema that starts with a sort key",
       keyed("a:RANGE b:HASH"),
       "Invalid KeySchema: The first KeySchemaElement is not a HASH key type",
     ],
     [
-      "a partition key behind a sort key",
+      "a partition key listed after a sort key",
       keyed("a:HASH b:RANGE c:HASH"),
       `${INVALID}All HASH key attributes must precede RANGE key attributes in the KeySchema`,
     ],
@@ -238,7 +242,7 @@ describe("CreateTable refuses global indexes with", () => {
       "Both the Hash Key and the Range Key element in the KeySchema have the same name",
     ],
     [
-      "an attribute twice",
+      "the same attribute twice in the key schema",
       keyed("z:HASH a:RANGE a:RANGE"),
       "The KeySchema contains multiple key attributes with the same name",
     ],
@@ -254,27 +258,27 @@ describe("CreateTable refuses global indexes with", () => {
       violatedIn("projection.projectionType", "'SOME'", "satisfy enum value set: [ALL, INCLUDE, KEYS_ONLY]"),
     ],
     [
-      "included attributes beside ALL",
+      "NonKeyAttributes and the projection type ALL",
       projecting({ ProjectionType: "ALL", NonKeyAttributes: ["a"] }),
       `${INVALID}ProjectionType is ALL, but NonKeyAttributes is specified`,
     ],
     [
-      "included attributes beside KEYS_ONLY",
+      "NonKeyAttributes and the projection type KEYS_ONLY",
       projecting({ ProjectionType: "KEYS_ONLY", NonKeyAttributes: ["a"] }),
       `${INVALID}ProjectionType is KEYS_ONLY, but NonKeyAttributes is specified`,
     ],
     [
-      "INCLUDE without attributes",
+      "an INCLUDE projection without NonKeyAttributes",
       projecting({ ProjectionType: "INCLUDE" }),
       `${INVALID}ProjectionType is INCLUDE, but NonKeyAttributes is not specified`,
     ],
     [
-      "INCLUDE of an empty list",
+      "an INCLUDE projection with empty NonKeyAttributes",
       projecting(including()),
       violatedIn("projection.nonKeyAttributes", "'[]'", "have length greater than or equal to 1"),
     ],
     [
-      "21 included attributes in one",
+      "21 NonKeyAttributes in one index",
       projecting(including(...attributes(21))),
       violatedIn(
         "projection.nonKeyAttributes",
@@ -283,17 +287,17 @@ describe("CreateTable refuses global indexes with", () => {
       ),
     ],
     [
-      "an included attribute twice",
+      "a duplicate in NonKeyAttributes",
       projecting(including("a", "a")),
       `${INVALID}Duplicate element in NonKeyAttributes: a`,
     ],
     [
-      "101 included attributes in all, though some are the same",
+      "101 NonKeyAttributes in total, even if the indexes share some",
       projecting(including("a"), ...Array.from({ length: 5 }, () => including(...attributes(20)))),
       `${INVALID}Number of attributes projected into all of the indexes exceeds the limit of 100`,
     ],
     [
-      "throughput with billing on demand",
+      "provisioned throughput on an on-demand table",
       withIndexes([colorIndex("byColor", units(1, 1))]),
       `${INVALID}ProvisionedThroughput should not be specified for index: byColor when BillingMode is PAY_PER_REQUEST`,
     ],

@@ -105,7 +105,7 @@ describe("a Query of a global index", () => {
   });
 });
 
-describe("a Query of a global index refuses", () => {
+describe("a Query of a global index refuses an invalid request:", () => {
   const values = { ":c": red.color, ":s": red.gauge, ":d": { S: "monday" }, ":h": { N: "9" } };
   const asked = (text: string, more: object = {}) => ({
     ...condition(text, Object.fromEntries(Object.entries(values).filter(([name]) => text.includes(name)))),
@@ -121,7 +121,7 @@ describe("a Query of a global index refuses", () => {
     ],
     ["an index that does not exist", "other", isRed, `${NO_INDEX}other`],
     [
-      "half a partition key",
+      "a condition on only part of a multi-attribute partition key",
       "byColor",
       asked("color = :c"),
       "HASH key attributes gauge must have equality conditions specified in the query",
@@ -133,19 +133,19 @@ describe("a Query of a global index refuses", () => {
       "HASH key attributes color, gauge must have equality conditions specified in the query",
     ],
     [
-      "a gap in the sort key",
+      "a condition that skips an attribute of a multi-attribute sort key",
       "byColor",
       asked("color = :c AND gauge = :s AND clock = :h"),
       "RANGE key attributes weekday must have equality conditions specified in the query because a condition is present on key attribute clock",
     ],
     [
-      "a range before the last sort attribute",
+      "a range condition on one sort key attribute followed by a condition on the next",
       "byColor",
       asked("color = :c AND gauge = :s AND weekday > :d AND clock = :h"),
       "RANGE key attributes weekday must have equality conditions specified in the query because a condition is present on key attribute clock",
     ],
     [
-      "a condition on another attribute",
+      "a key condition on an attribute outside the index's key",
       "byColor",
       asked("color = :c AND gauge = :s AND pk = :d"),
       "Query condition missed key schema element: weekday",
@@ -157,13 +157,13 @@ describe("a Query of a global index refuses", () => {
       `${INVALID}Condition parameter type does not match schema type`,
     ],
     [
-      "partition keys that are too long together",
+      "a multi-attribute partition key over 2,048 bytes in total",
       "byColor",
       condition("color = :c AND gauge = :s", { ":c": { S: "x".repeat(2047) }, ":s": red.gauge }),
       `${INVALID}Aggregated size of all hash keys has exceeded the size limit of 2048 bytes`,
     ],
     [
-      "long sort keys",
+      "a sort key value over 1,024 bytes",
       "byHour",
       asked("weekday = :d", {
         IndexName: "local",

@@ -22,46 +22,49 @@ const WRITES: readonly (readonly [string, object])[] = [
   ],
 ];
 
-describe.each(WRITES)("%s of an item that a new index would reject", (operation, input) => {
-  let node: SingleNode;
-  const addIndex = () =>
-    node.tables.change(TableName, ({ table }) =>
-      withDerivedData(
-        table,
-        addGlobalIndex(derivedDataOf(table), {
-          name: "byColor",
-          state: "active",
-          partition: [{ name: "color", type: "S" }],
-          sort: [],
-          projection: "ALL",
-          included: [],
-          throughput: { readUnits: 0, writeUnits: 0 },
-        }),
-      ),
-    );
+describe.each(WRITES)(
+  "a write (%s) of an item that is invalid for a newly added global index",
+  (operation, input) => {
+    let node: SingleNode;
+    const addIndex = () =>
+      node.tables.change(TableName, ({ table }) =>
+        withDerivedData(
+          table,
+          addGlobalIndex(derivedDataOf(table), {
+            name: "byColor",
+            state: "active",
+            partition: [{ name: "color", type: "S" }],
+            sort: [],
+            projection: "ALL",
+            included: [],
+            throughput: { readUnits: 0, writeUnits: 0 },
+          }),
+        ),
+      );
 
-  beforeEach(async () => {
-    node = new SingleNode();
-    await createTable(node, TableName, "pk:S");
-  });
+    beforeEach(async () => {
+      node = new SingleNode();
+      await createTable(node, TableName, "pk:S");
+    });
 
-  it("succeeds on retry if it succeeded before the index was created", async () => {
-    const first = await node.run(operation, input, { operationId: "op" });
-    await addIndex();
-    expect(await node.run(operation, input, { operationId: "op", retry: true })).toEqual(first);
-  });
-
-  it.each([{}, { operationId: "op" }, { operationId: "op", retry: true }])(
-    "is refused once the index exists: %o",
-    async (attempt) => {
+    it("succeeds on retry if its first attempt succeeded before the index was created", async () => {
+      const first = await node.run(operation, input, { operationId: "op" });
       await addIndex();
-      await expect(node.run(operation, input, attempt)).rejects.toMatchObject({
-        code: "ValidationException",
-      });
-      expect(await node.run("GetItem", { TableName, Key })).toEqual({});
-    },
-  );
-});
+      expect(await node.run(operation, input, { operationId: "op", retry: true })).toEqual(first);
+    });
+
+    it.each([{}, { operationId: "op" }, { operationId: "op", retry: true }])(
+      "is refused if it was not applied before the index was created (retry options: %o)",
+      async (attempt) => {
+        await addIndex();
+        await expect(node.run(operation, input, attempt)).rejects.toMatchObject({
+          code: "ValidationException",
+        });
+        expect(await node.run("GetItem", { TableName, Key })).toEqual({});
+      },
+    );
+  },
+);
 
 it("a retried batch write that is refused after a partial write reports its outcome as unknown", async () => {
   const node = new SingleNode();

@@ -90,7 +90,7 @@ describe("a Scan of a global index", () => {
     ],
   ];
   for (const [what, more, message] of refused) {
-    it(`refuses ${what}`, async () => {
+    it(`refuses an invalid request: ${what}`, async () => {
       const input = { TableName, IndexName: "byHour", ...more };
       expect(await sdk.error("Scan", input)).toEqual({ name: "ValidationException", message });
     });

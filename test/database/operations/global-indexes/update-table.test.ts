@@ -185,7 +185,7 @@ describe("UpdateTable of global indexes", () => {
     expect(await refusal(create("fourth c:S - ALL"))).toEqual(ONE_AT_A_TIME);
   });
 
-  it("refuses changes to an index that is in the resource allocation phase or is being deleted", async () => {
+  it("refuses to delete a new index before its backfill starts, or to change an index that is being deleted", async () => {
     const name = "ResourceInUseException";
     await update(create("third c:S - ALL"));
     expect(await refusal(remove("third"))).toEqual({
@@ -221,25 +221,25 @@ describe("UpdateTable of global indexes", () => {
   });
 });
 
-describe("UpdateTable refuses", () => {
+describe("UpdateTable of global indexes refuses", () => {
   beforeAll(start);
   afterAll(() => sdk.stop());
 
   const refused: [string, string, object, string][] = [
     [
-      "an empty list beside another change",
+      "an empty list of index updates, even together with another change",
       "Things",
       { ...updates(), DeletionProtectionEnabled: true },
       `${INVALID}List of GlobalSecondaryIndexUpdates is empty`,
     ],
     [
-      "no action",
+      "an index update without Create, Update or Delete",
       "Things",
       updates({}),
       `${INVALID}One of GlobalSecondaryIndexUpdate.Update, GlobalSecondaryIndexUpdate.Create, GlobalSecondaryIndexUpdate.Delete must not be null`,
     ],
     [
-      "two actions in one",
+      "an index update with both Update and Delete",
       "Things",
       updates({ Delete: { IndexName: "first" }, Update: { IndexName: "first" } }),
       `${INVALID}Only one global secondary index action is allowed per GlobalSecondaryIndexUpdate object`,
@@ -257,13 +257,13 @@ describe("UpdateTable refuses", () => {
       violated("globalSecondaryIndexUpdates.1.member.create.indexName", "null", "not be null"),
     ],
     [
-      "a deletion without a name",
+      "a Delete without an index name",
       "Things",
       updates({ Delete: {} }),
       violated("globalSecondaryIndexUpdates.1.member.delete.indexName", "null", "not be null"),
     ],
     [
-      "a change without a name",
+      "an Update without an index name",
       "Things",
       updates({ Update: {} }),
       violated("globalSecondaryIndexUpdates.1.member.update.indexName", "null", "not be null"),
@@ -275,7 +275,7 @@ describe("UpdateTable refuses", () => {
       "Attempting to create an index which already exists",
     ],
     [
-      "the name of a local index",
+      "a new index with the name of a local index",
       "Things",
       create("local a:S - ALL"),
       "Attempting to create an index which already exists",
@@ -317,7 +317,7 @@ describe("UpdateTable refuses", () => {
       `${INVALID}Attributes cannot be redefined. Please check that your attribute has the same type as previously defined. Existing schema: Schema:[SchemaElement: key{pk:S:HASH}, SchemaElement: key{sk:S:RANGE}] New schema: Schema:[SchemaElement: key{c:S:HASH}, SchemaElement: key{sk:B:RANGE}]`,
     ],
     [
-      "throughput for a new index of a table on demand",
+      "provisioned throughput for a new index of an on-demand table",
       "Things",
       create("third c:S - ALL", units(1, 1)),
       `${INVALID}Neither ReadCapacityUnits nor WriteCapacityUnits can be specified for index: third when BillingMode is PAY_PER_REQUEST`,
@@ -329,13 +329,13 @@ describe("UpdateTable refuses", () => {
       `${INVALID}Both ReadCapacityUnits and WriteCapacityUnits must be specified for index: third`,
     ],
     [
-      "throughput for an index of a table on demand",
+      "provisioned throughput for an index of an on-demand table",
       "Things",
       change("first", units(1, 1)),
       `${INVALID}The only Updates for index: first when TableThroughputMode is PAY_PER_REQUEST can be to OnDemandThroughput, WarmThroughput`,
     ],
     [
-      "limits on demand for an index of a provisioned table",
+      "on-demand limits for an index of a provisioned table",
       "Provisioned",
       change("byColor", { OnDemandThroughput: { MaxReadRequestUnits: 1 } }),
       `${INVALID}MaxReadRequestUnits for OnDemandThroughput for index : byColor cannot be specified when the table BillingMode is PROVISIONED`,

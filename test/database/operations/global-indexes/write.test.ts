@@ -116,7 +116,7 @@ describe("a table with global indexes refuses", () => {
   const mismatch = (actual: string) =>
     `${INVALID}Type mismatch for Index Key gauge Expected: N Actual: ${actual} IndexName: byColor`;
   const refused: [string, object, string][] = [
-    ["a key of the wrong type", { gauge: { S: "1" } }, mismatch("S")],
+    ["a value of the wrong type", { gauge: { S: "1" } }, mismatch("S")],
     ["NULL", { gauge: { NULL: true } }, mismatch("NULL")],
     ["a map", { gauge: { M: {} } }, mismatch("M")],
     [
@@ -125,23 +125,23 @@ describe("a table with global indexes refuses", () => {
       "One or more parameter values are not valid. A value specified for a secondary index key is not supported. The AttributeValue for a key attribute cannot contain an empty string value. IndexName: byColor, IndexKey: color",
     ],
     [
-      "a long partition key",
+      "a value too long for a partition key",
       { color: { S: "x".repeat(2049) } },
       `${INVALID}Size of hashkey has exceeded the maximum size limit of2048 bytes`,
     ],
     [
-      "partition keys that are too long together",
+      "a value that makes a multi-attribute partition key too long",
       { color: { S: "x".repeat(2047) }, gauge: { N: "1" } },
       `${INVALID}Aggregated size of all hash keys has exceeded the size limit of 2048 bytes`,
     ],
     [
-      "sort keys that are too long together",
+      "a value that makes a multi-attribute sort key too long",
       { weekday: { S: "x".repeat(1023) }, clock: { N: "9" } },
       `${INVALID}Aggregated size of all range keys has exceeded the size limit of 1024 bytes`,
     ],
   ];
   for (const [what, attributes, message] of refused) {
-    it(`${what}, in puts, batches and updates`, async () => {
+    it(`an invalid value for an index key attribute (${what}) in PutItem, BatchWriteItem and UpdateItem`, async () => {
       const refusal = { name: "ValidationException", message };
       const Item = thing("a", attributes);
       expect(await sdk.error("PutItem", { TableName, Item })).toEqual(refusal);
@@ -163,7 +163,7 @@ describe("a table with global indexes refuses", () => {
     });
   }
 
-  it("a document path into an index key attribute", async () => {
+  it("an UpdateItem that sets a nested field inside an index key attribute", async () => {
     await put(thing("a", red));
     const input = {
       TableName,
@@ -178,7 +178,7 @@ describe("a table with global indexes refuses", () => {
     });
   });
 
-  it("a wrongly typed key for a new index once its backfill starts, but allows other updates to such an item", async () => {
+  it("a write of a wrongly typed index key once the index's backfill starts, but allows other updates to such an item", async () => {
     const { index, attributes } = globalIndex("later when:N - ALL");
     const AttributeDefinitions = attributes.map(([AttributeName, AttributeType]) => ({
       AttributeName,

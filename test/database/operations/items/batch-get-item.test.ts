@@ -115,7 +115,7 @@ describe("BatchGetItem", () => {
       "Requested resource not found",
     ],
     [
-      "a key that is not the table's",
+      "a key that does not match the table's key schema",
       { Things: { Keys: [{ other: { S: "x" } }] } },
       "ValidationException",
       "The provided key element does not match the schema",
@@ -137,7 +137,7 @@ describe("BatchGetItem", () => {
     ],
   ];
   for (const [what, RequestItems, code, message] of refused) {
-    it(`refuses ${what}`, async () => {
+    it(`refuses an invalid request: ${what}`, async () => {
       const error = await node.error("BatchGetItem", { RequestItems });
       expect({ code: error.code, message: error.message }).toEqual({ code, message });
     });

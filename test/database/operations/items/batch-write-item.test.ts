@@ -53,7 +53,7 @@ describe("BatchWriteItem", () => {
     expect(await count()).toBe(20);
   });
 
-  it("stops near its deadline and returns the remaining writes as unprocessed, or fails if it is a retry", async () => {
+  it("returns the remaining writes as unprocessed when its deadline is near, but a retried request fails instead", async () => {
     const RequestItems = { Things: Array.from({ length: 20 }, (_, i) => put(i)) };
     let asked = 0;
     const shouldStop = () => ++asked > 5;
@@ -113,19 +113,25 @@ describe("BatchWriteItem", () => {
     expect(Math.max(...ids.map((id) => id!.length))).toBeLessThanOrEqual(OPERATION_ID_LENGTH_MAX);
   });
 
-  it.each(["constructor", "__proto__", "toString"])("accepts a table named %s", async (name) => {
-    await createTable(node, name, "pk:S sk:S", { localIndexes: ["byV v:N ALL"] });
-    const writes = [1, 2].map((i) => ({ PutRequest: { Item: { pk: { S: "a" }, sk: { S: `${i}` } } } }));
-    const RequestItems = Object.fromEntries([[name, writes]]);
-    const response = await node.run("BatchWriteItem", { RequestItems, ReturnItemCollectionMetrics: "SIZE" });
-    expect(Object.entries(response.ItemCollectionMetrics)).toMatchObject([[name, [{}, {}]]]);
-    node.partitions.intercept = () => {
-      node.partitions.intercept = undefined;
-      throw throttled("partition");
-    };
-    const { UnprocessedItems } = await node.run("BatchWriteItem", { RequestItems });
-    expect(Object.entries(UnprocessedItems)).toEqual([[name, [writes[0]]]]);
-  });
+  it.each(["constructor", "__proto__", "toString"])(
+    "accepts a table whose name is special in JavaScript: %s",
+    async (name) => {
+      await createTable(node, name, "pk:S sk:S", { localIndexes: ["byV v:N ALL"] });
+      const writes = [1, 2].map((i) => ({ PutRequest: { Item: { pk: { S: "a" }, sk: { S: `${i}` } } } }));
+      const RequestItems = Object.fromEntries([[name, writes]]);
+      const response = await node.run("BatchWriteItem", {
+        RequestItems,
+        ReturnItemCollectionMetrics: "SIZE",
+      });
+      expect(Object.entries(response.ItemCollectionMetrics)).toMatchObject([[name, [{}, {}]]]);
+      node.partitions.intercept = () => {
+        node.partitions.intercept = undefined;
+        throw throttled("partition");
+      };
+      const { UnprocessedItems } = await node.run("BatchWriteItem", { RequestItems });
+      expect(Object.entries(UnprocessedItems)).toEqual([[name, [writes[0]]]]);
+    },
+  );
 
   const refused: [string, object, string, string | RegExp][] = [
     [
@@ -187,7 +193,7 @@ describe("BatchWriteItem", () => {
     ],
   ];
   for (const [what, RequestItems, code, message] of refused) {
-    it(`refuses ${what}, and stores nothing`, async () => {
+    it(`refuses an invalid request, and stores nothing: ${what}`, async () => {
       const error = await node.error("BatchWriteItem", { RequestItems });
       expect(error.code).toBe(code);
       if (typeof message === "string") expect(error.message).toBe(message);

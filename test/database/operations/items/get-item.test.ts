@@ -48,7 +48,7 @@ describe("GetItem", () => {
     expect(Item).toEqual({ sk: { N: "1" } });
   });
 
-  it("costs half if eventually consistent, the same with a projection, and the minimum for a missing item", async () => {
+  it("consumes half the capacity if eventually consistent, no less with a projection, and the minimum for a missing item", async () => {
     const consumed = async (more: object) =>
       (await node.run("GetItem", { TableName: "Things", Key: key, ReturnConsumedCapacity: "TOTAL", ...more }))
         .ConsumedCapacity.CapacityUnits;
@@ -80,7 +80,7 @@ describe("GetItem", () => {
       "One or more parameter values are not valid. The AttributeValue for a key attribute cannot contain an empty string value. Key: pk",
     ],
     [
-      "a projection into a key",
+      "a projection of a nested field of a key attribute",
       { Key: key, ProjectionExpression: "pk.x" },
       "Key attributes must be scalars; list random access '[]' and map lookup '.' are not allowed: Key: pk",
     ],
@@ -90,7 +90,7 @@ describe("GetItem", () => {
       'Invalid ProjectionExpression: Syntax error; token: "!", near: "!!"',
     ],
     [
-      "two kinds of projection in one request",
+      "ProjectionExpression together with AttributesToGet",
       { Key: key, ProjectionExpression: "v", AttributesToGet: ["v"] },
       "Can not use both expression and non-expression parameters in the same request: Non-expression parameters: {AttributesToGet} Expression parameters: {ProjectionExpression}",
     ],
@@ -100,13 +100,13 @@ describe("GetItem", () => {
       "One or more parameter values were invalid: Duplicate value in attribute name: v",
     ],
     [
-      "names that are not used",
+      "unused ExpressionAttributeNames",
       { Key: key, ProjectionExpression: "v", ExpressionAttributeNames: { "#x": "y" } },
       "Value provided in ExpressionAttributeNames unused in expressions: keys: {#x}",
     ],
   ];
   for (const [what, input, message] of refused) {
-    it(`refuses ${what}`, async () => {
+    it(`refuses an invalid request: ${what}`, async () => {
       const error = await node.error("GetItem", { TableName: "Things", ...input });
       expect({ code: error.code, message: error.message }).toEqual({ code: "ValidationException", message });
     });

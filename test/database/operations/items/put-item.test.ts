@@ -54,7 +54,7 @@ describe("PutItem", () => {
     expect(Item).toEqual({ pk: { S: "a" }, sk: { N: "15" }, v: { N: "0.01" } });
   });
 
-  it("keeps attributes named like members of Object.prototype", async () => {
+  it("preserves attributes whose names clash with JavaScript's Object.prototype properties", async () => {
     const input = `{"TableName":"Plain","Item":{"pk":{"S":"a"},"__proto__":{"S":"x"},"constructor":{"N":"1"}}}`;
     await node.database.execute("PutItem", JSON.parse(input), {});
     const response = await node.database.execute(
@@ -167,7 +167,7 @@ describe("PutItem", () => {
     });
   });
 
-  describe("refuses", () => {
+  describe("refuses an invalid request:", () => {
     const cases: [string, object, string, string][] = [
       [
         "a missing table name",
@@ -267,13 +267,13 @@ describe("PutItem", () => {
         "1 validation error detected: Can not use both expression and non-expression parameters in the same request: Non-expression parameters: {Expected} Expression parameters: {ConditionExpression}",
       ],
       [
-        "values without an expression",
+        "ExpressionAttributeValues without an expression",
         { TableName: "Plain", Item: { pk: { S: "a" } }, ExpressionAttributeValues: { ":v": { S: "x" } } },
         "ValidationException",
         "1 validation error detected: ExpressionAttributeValues can only be specified when using expressions",
       ],
       [
-        "names without an expression",
+        "ExpressionAttributeNames without an expression",
         { TableName: "Plain", Item: { pk: { S: "a" } }, ExpressionAttributeNames: { "#v": "x" } },
         "ValidationException",
         "1 validation error detected: ExpressionAttributeNames can only be specified when using expressions",

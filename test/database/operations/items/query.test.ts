@@ -61,7 +61,7 @@ describe("Query", () => {
     [":x <= sk", { ":x": { N: "10" } }, [10, 100]],
   ];
   for (const [condition, values, expected] of ranges) {
-    it(`selects by ${condition}`, async () => {
+    it(`returns the items that match the sort key condition ${condition}`, async () => {
       expect(sorts(await of("a", condition, values))).toEqual(expected);
     });
   }
@@ -85,7 +85,7 @@ describe("Query", () => {
     ]);
   });
 
-  it("applies the filter after Limit and ScannedCount", async () => {
+  it("counts items toward Limit and ScannedCount before it applies the filter", async () => {
     const response = await of(
       "a",
       "",
@@ -113,7 +113,7 @@ describe("Query", () => {
     expect(next).toEqual({ Items: [], Count: 0, ScannedCount: 0 });
   });
 
-  it("ends a page at 1 MB, before the filter", async () => {
+  it("ends a page after reading 1 MB, counting items that the filter discards", async () => {
     await createTable(node, "Big", "pk:S sk:N");
     for (let i = 0; i < 20; i++) {
       const Item = { pk: { S: "p" }, sk: { N: String(i) }, v: { S: "x".repeat(60_000) } };
@@ -266,13 +266,13 @@ describe("Query", () => {
       "1 validation error detected: Cannot specify the ProjectionExpression when choosing to get ALL_ATTRIBUTES",
     ],
     [
-      "a path into a key",
+      "a key condition on a nested field of a key attribute",
       { KeyConditionExpression: "pk = :v AND sk.x = :v", ExpressionAttributeValues: values },
       "KeyConditionExpressions cannot have conditions on nested attributes",
     ],
   ];
   for (const [what, input, message] of refused) {
-    it(`refuses ${what}`, async () => {
+    it(`refuses an invalid request: ${what}`, async () => {
       const error = await node.error("Query", { TableName: "Things", ...input });
       expect({ code: error.code, message: error.message }).toEqual({ code: "ValidationException", message });
     });

@@ -85,7 +85,7 @@ describe("Scan", () => {
     }
   });
 
-  it("applies the filter after Limit and ScannedCount", async () => {
+  it("counts items toward Limit and ScannedCount before it applies the filter", async () => {
     const response = await scan({
       FilterExpression: "n < :n",
       ExpressionAttributeValues: { ":n": { N: "10" } },
@@ -182,7 +182,7 @@ describe("Scan", () => {
     ],
   ];
   for (const [what, input, message] of refused) {
-    it(`refuses ${what}`, async () => {
+    it(`refuses an invalid request: ${what}`, async () => {
       const error = await node.error("Scan", { TableName: "Things", ...input });
       expect({ code: error.code, message: error.message }).toEqual({ code: "ValidationException", message });
     });

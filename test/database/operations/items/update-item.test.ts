@@ -58,7 +58,7 @@ describe("UpdateItem", () => {
     expect(await stored()).toEqual({ ...Key, n: { N: "1.5" }, fresh: { N: "0.5" }, s: { SS: ["a"] } });
   });
 
-  describe("responses", () => {
+  describe("responses, for each ReturnValues setting", () => {
     beforeEach(async () => {
       await node.run("PutItem", { TableName: "Things", Item: { ...Key, v: { N: "1" }, w: { S: "x" } } });
     });
@@ -148,22 +148,22 @@ describe("UpdateItem", () => {
       '1 validation error detected: Invalid UpdateExpression: Syntax error; token: "INVALID", near: "INVALID SYNTAX"',
     ],
     [
-      "a value that is not defined",
+      "a value placeholder that is not defined",
       { UpdateExpression: "SET v = :v" },
       "1 validation error detected: Invalid UpdateExpression: An expression attribute value used in expression is not defined; attribute value: :v",
     ],
     [
-      "a path that leads nowhere",
+      "setting a nested field whose parent does not exist",
       { UpdateExpression: "SET a.b = :v", ExpressionAttributeValues: { ":v": { S: "x" } } },
       "The document path provided in the update expression is invalid for update",
     ],
     [
-      "an operand that is not there",
+      "an expression that reads a missing attribute",
       { UpdateExpression: "SET v = absent" },
       "The provided expression refers to an attribute that does not exist in the item",
     ],
     [
-      "both kinds of update in one request",
+      "UpdateExpression together with AttributeUpdates",
       {
         UpdateExpression: "SET v = :v",
         ExpressionAttributeValues: { ":v": { S: "x" } },
@@ -173,7 +173,7 @@ describe("UpdateItem", () => {
     ],
   ];
   for (const [what, input, message] of refused) {
-    it(`refuses ${what}`, async () => {
+    it(`refuses an invalid request: ${what}`, async () => {
       const error = await node.error("UpdateItem", { TableName: "Things", Key, ...input });
       expect({ code: error.code, message: error.message }).toEqual({ code: "ValidationException", message });
       expect(await stored()).toBeUndefined();

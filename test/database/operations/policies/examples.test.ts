@@ -26,7 +26,7 @@ beforeEach(async () => {
   game = await Game.start();
 });
 
-describe("conditions on dynamodb:LeadingKeys", () => {
+describe("IAM policy conditions on the partition key (dynamodb:LeadingKeys)", () => {
   const own = asAlice(
     allow("*", "Scores*", { "ForAllValues:StringEquals": { "dynamodb:LeadingKeys": "${aws:username}" } }),
   );
@@ -52,7 +52,7 @@ describe("conditions on dynamodb:LeadingKeys", () => {
     );
   });
 
-  it("cannot be fooled by a decoy Key or Item parameter, and deny a malformed key", async () => {
+  it("cannot be bypassed by putting an allowed key in a parameter that the operation ignores, or by sending a malformed key", async () => {
     await game.refuses(
       own,
       keyed("PutItem", { Item: keyOf("bob") }),
@@ -90,7 +90,7 @@ describe("conditions on dynamodb:LeadingKeys", () => {
     await game.refuses(own, call);
   });
 
-  it("apply to PartiQL parameters, and to the item that an EXISTS with two conflicting keys really reads", async () => {
+  it("deny a PartiQL statement that passes another user's key as a ? parameter, or names it next to the caller's own key", async () => {
     await game.refuses(
       own,
       sql("SELECT * FROM Scores WHERE player = ?", { Parameters: [{ S: "bob" }] }),
@@ -264,7 +264,7 @@ describe("a policy's actions and resources", () => {
     );
   });
 
-  it("can deny a table and its stream, whether accessed by ARN or by iterator", async () => {
+  it("can deny access to a table and its stream, even if the request uses an ARN or a shard iterator instead of the table name", async () => {
     const context = asAlice({ Effect: "Allow", Action: "*", Resource: "*" }, deny("*", "Scores*"));
     const arn = "arn:aws:dynamodb:us-east-1:000000000000:table/Scores";
     await game.refuses(

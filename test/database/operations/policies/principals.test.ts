@@ -54,7 +54,7 @@ async function deleteUser(UserName: string, { AccessKeyId }: Key): Promise<void>
 }
 
 describe("the AWS region and account configured for a cluster", () => {
-  it("make a Deny statement copied from that AWS account apply to the cluster's tables", async () => {
+  it("are part of its table ARNs, so a Deny statement copied from that AWS account applies unchanged", async () => {
     const denying = { Effect: "Deny", Action: "*", Resource: ResourceArn };
     const key = await node.createUser(
       "alice",
@@ -66,12 +66,15 @@ describe("the AWS region and account configured for a cluster", () => {
   it.each([
     ["eu-west-1", false],
     ["us-east-1", true],
-  ])("determine whether a Deny on aws:RequestedRegion = %s applies", async (region, isAllowed) => {
-    const all = { Action: "*", Resource: "*" };
-    const Condition = { StringEquals: { "aws:RequestedRegion": region } };
-    const document = policy({ Effect: "Allow", ...all }, { Effect: "Deny", ...all, Condition });
-    expect(await mayRead(await node.createUser("alice", document))).toBe(isAllowed);
-  });
+  ])(
+    "supply aws:RequestedRegion, so a Deny for the region %s applies only if that is the cluster's region",
+    async (region, isAllowed) => {
+      const all = { Action: "*", Resource: "*" };
+      const Condition = { StringEquals: { "aws:RequestedRegion": region } };
+      const document = policy({ Effect: "Allow", ...all }, { Effect: "Deny", ...all, Condition });
+      expect(await mayRead(await node.createUser("alice", document))).toBe(isAllowed);
+    },
+  );
 
   it("must match the ARNs in a policy of any kind, or the policy is refused", async () => {
     const PolicyDocument = allow("*", { Resource: FOREIGN });
@@ -96,23 +99,26 @@ describe("the AWS region and account configured for a cluster", () => {
   it.each([
     [FOREIGN, "AccessDeniedException"],
     [ResourceArn.replace("eu-west-1", "us-east-1"), "ValidationException"],
-  ])("keep the foreign ARN %s from reaching the local table of that name", async (TableName, code) => {
-    const Statement = `SELECT * FROM "${TableName}" WHERE pk = 'a'`;
-    for (const [operation, input] of Object.entries({
-      DeleteTable: { TableName },
-      BatchGetItem: { RequestItems: { [TableName]: { Keys: [Key] } } },
-      TransactWriteItems: { TransactItems: [{ Delete: { TableName, Key } }] },
-      ExecuteStatement: { Statement },
-      BatchExecuteStatement: { Statements: [{ Statement }] },
-      ListTagsOfResource: { ResourceArn: TableName },
-    })) {
-      expect((await database.error(operation, input)).code, operation).toBe(code);
-    }
-  });
+  ])(
+    "keep an ARN of another account or region from reaching the local table of the same name: %s",
+    async (TableName, code) => {
+      const Statement = `SELECT * FROM "${TableName}" WHERE pk = 'a'`;
+      for (const [operation, input] of Object.entries({
+        DeleteTable: { TableName },
+        BatchGetItem: { RequestItems: { [TableName]: { Keys: [Key] } } },
+        TransactWriteItems: { TransactItems: [{ Delete: { TableName, Key } }] },
+        ExecuteStatement: { Statement },
+        BatchExecuteStatement: { Statements: [{ Statement }] },
+        ListTagsOfResource: { ResourceArn: TableName },
+      })) {
+        expect((await database.error(operation, input)).code, operation).toBe(code);
+      }
+    },
+  );
 });
 
 describe("a resource policy", () => {
-  it("grants nothing to a new user with a deleted user's name, until it is put again", async () => {
+  it("that names a deleted user grants nothing to a new user of the same name, until the policy is saved again", async () => {
     const json = naming("Allow", `${IAM}user/alice`);
     const first = await node.createUser("alice");
     const { id } = node.caller(first).principal;

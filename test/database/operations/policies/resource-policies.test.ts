@@ -57,7 +57,7 @@ describe("resource policies", () => {
     await game.refuses(context, keyed("GetItem"));
   });
 
-  it("can lock out their author only if the request confirms it", async () => {
+  it("that would lock out the caller are refused unless ConfirmRemoveSelfResourceAccess is set", async () => {
     const context = asAlice(allow("*"));
     await expect(game.run(...put(BAN), context)).rejects.toThrow("will not allow you to update");
     await game.allows(context, put(BAN, { ConfirmRemoveSelfResourceAccess: true }));
@@ -103,7 +103,7 @@ describe("a resource policy that reaches the node while a request is running", (
     });
   }
 
-  it.each(calls)("allows the %s that it grants", async (...call) => {
+  it.each(calls)("allows a %s request if the new policy grants it", async (...call) => {
     appearOnRefresh(1, GRANT);
     await game.allows(asAlice(), call);
   });
@@ -116,7 +116,7 @@ describe("a resource policy that reaches the node while a request is running", (
     },
   );
 
-  it("denies a DeleteTable that races with the policy change and loses", async () => {
+  it("denies a concurrent DeleteTable if the policy that forbids it commits first", async () => {
     const banned = game.tables.change(TableName, ({ table }) => ({
       ...table,
       policies: { table: { json: BAN, revisionId: "1" } },

@@ -64,7 +64,7 @@ describe("ExecuteTransaction", () => {
     );
   });
 
-  it("keeps the nesting of selected paths in the result", async () => {
+  it("returns nested attributes selected by a path, such as m.x, inside their parent map or list", async () => {
     await run("INSERT INTO Things VALUE {'pk': 'nested', 'sk': 1, 'm': {'x': 1, 'y': 2}, 'l': [3, 4]}");
     expect(await run("SELECT m.x, l[1] FROM Things WHERE pk = 'nested' AND sk = 1")).toEqual({
       Responses: [{ Item: { m: { M: { x: { N: "1" } } }, l: { L: [{ N: "4" }] } } }],
@@ -119,9 +119,12 @@ describe("ExecuteTransaction", () => {
     ["ValidationError", "DELETE FROM users WHERE user_id = 'two'"],
     ["ValidationError", "UPDATE users SET user_id = 3 WHERE user_id = 2"],
     ["ConditionalCheckFailed", "UPDATE users SET v = 1 WHERE user_id = 2"],
-  ])("is canceled with the reason %s by the statement %s", async (Code, statement) => {
-    await expect(run(deletion, statement)).rejects.toMatchObject(canceledFor(NONE, { Code }));
-  });
+  ])(
+    "is canceled if a statement cannot be run (cancellation reason: %s, statement: %s)",
+    async (Code, statement) => {
+      await expect(run(deletion, statement)).rejects.toMatchObject(canceledFor(NONE, { Code }));
+    },
+  );
 
   it.each([
     [
@@ -131,9 +134,12 @@ describe("ExecuteTransaction", () => {
     ],
     [deletion, deletion, "Transaction request cannot include multiple operations on one item"],
     [selection, selection, "Transaction request cannot include multiple operations on one item"],
-  ])("refuses a transaction that combines the statements %s and %s", async (first, second, message) => {
-    expect(await error(first, second)).toEqual({ name: "ValidationException", message });
-  });
+  ])(
+    "refuses statements that cannot be combined, such as a read and a write: %s and %s",
+    async (first, second, message) => {
+      expect(await error(first, second)).toEqual({ name: "ValidationException", message });
+    },
+  );
 
   it.each([
     ["SELECT * FROM users", "Select statements within ExecuteTransaction must specify the primary key"],
@@ -143,7 +149,7 @@ describe("ExecuteTransaction", () => {
     ["DELETE FROM users WHERE user_id = 2 RETURNING ALL OLD *", "RETURNING clause is not supported"],
     ["UPDATE users SET v = 1, v = 2 WHERE user_id = 2", "Two document paths overlap"],
     ["EXISTS(SELECT * FROM users WHERE user_id = 2)", "EXISTS() must contain a single item read"],
-  ])("refuses %s, and says which statement it is", async (statement, text) => {
+  ])("refuses an invalid statement, and gives its position in the error: %s", async (statement, text) => {
     expect(await error(statement.startsWith("SELECT") ? selection : deletion, statement)).toEqual({
       name: "ValidationException",
       message: expect.stringContaining(`Validation failed in TransactStatements[1]: ${text}`),

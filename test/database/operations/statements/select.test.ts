@@ -112,7 +112,7 @@ describe("SELECT", () => {
     );
   });
 
-  it("returns each selected path under the name of its last element", async () => {
+  it("returns a selected nested attribute as a top-level one, named after the last part of its path", async () => {
     const { Items } = await run("SELECT m.n, m.l[1], pk FROM Things WHERE pk = 'a'");
     expect(Items).toEqual([
       { pk: { S: "a" } },
@@ -221,7 +221,7 @@ describe("SELECT", () => {
     });
   });
 
-  it("counts capacity as DynamoDB does: each key that is named costs a read", async () => {
+  it("consumes capacity as DynamoDB does: one read for each key listed in WHERE, whether or not the item exists", async () => {
     const units = async (where: string, more: object = {}): Promise<unknown> => {
       const response = await run(`SELECT * FROM Things WHERE ${where}`, undefined, {
         ReturnConsumedCapacity: "TOTAL",
@@ -301,7 +301,7 @@ describe("SELECT", () => {
       "EXISTS(SELECT * FROM Things WHERE pk = 'a' AND sk = 1 AND v = 1)",
       "EXISTS can only be used in ExecuteTransaction write requests.",
     ],
-  ])("refuses %s", async (statement, message) => {
+  ])("refuses an invalid statement with the expected error: %s", async (statement, message) => {
     expect(await error(statement)).toBe(
       message.includes("Exception: ") ? message : `ValidationException: ${message}`,
     );

@@ -52,7 +52,7 @@ describe("GetRecords", () => {
     ["OLD_IMAGE", true, false],
   ];
   for (const [view, hasOld, hasNew] of views) {
-    it(`returns the images that ${view} specifies`, async () => {
+    it(`returns the old item, the new item, both or neither, according to the StreamViewType ${view}`, async () => {
       const arn = await client.createTable("Things", view);
       await client.put("Things", "a");
       await client.put("Things", "a", { n: { N: "1" } });

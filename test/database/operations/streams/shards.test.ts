@@ -63,7 +63,7 @@ describe("ListStreams", () => {
     ],
   ];
   for (const [input, message] of refused) {
-    it(`refuses ${JSON.stringify(input)}`, async () => {
+    it(`refuses an invalid request: ${JSON.stringify(input)}`, async () => {
       await expect(list(input)).rejects.toMatchObject({ name: "ValidationException", message });
     });
   }
@@ -103,7 +103,7 @@ describe("DescribeStream", () => {
     expect((await describeIt({ StreamArn, ShardFilter })).Shards).toEqual([]);
   });
 
-  it("shows ENABLING or DISABLING until all partitions have applied that change, but not for other table changes", async () => {
+  it("shows ENABLING or DISABLING only until every partition has turned the stream on or off, and not during unrelated table updates", async () => {
     const update = (change: object) => client.node.run("UpdateTable", { TableName: "Things", ...change });
     /** Simulates the background task that records when all partitions have adopted a change. */
     const adopt = () =>
@@ -167,7 +167,7 @@ describe("DescribeStream", () => {
     ],
   ];
   for (const [input, name, message] of refused) {
-    it(`refuses ${JSON.stringify(input)}`, async () => {
+    it(`refuses an invalid request: ${JSON.stringify(input)}`, async () => {
       await expect(describeIt(input)).rejects.toMatchObject({ name, message });
     });
   }
@@ -279,7 +279,7 @@ describe("GetShardIterator", () => {
     [{ ShardIteratorType: "AT_TIMESTAMP" }, "ValidationException", `${INVALID}Timestamp cannot be null`],
   ];
   for (const [input, name, message] of refused) {
-    it(`refuses ${JSON.stringify(input)}`, async () => {
+    it(`refuses an invalid request: ${JSON.stringify(input)}`, async () => {
       const request = { StreamArn: arn, ShardId, ShardIteratorType: "LATEST" as const, ...input };
       await expect(client.iterator(request)).rejects.toMatchObject({ name, message });
     });

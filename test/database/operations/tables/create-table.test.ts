@@ -9,7 +9,7 @@ describe("CreateTable", () => {
     node = new SingleNode();
   });
 
-  it("describes the new table", async () => {
+  it("returns the new table's description", async () => {
     const { TableDescription } = await node.run("CreateTable", {
       TableName: "Things",
       AttributeDefinitions: [
@@ -150,7 +150,7 @@ describe("CreateTable", () => {
       "Attribute Name is duplicated: pk",
     ],
     [
-      "a short name",
+      "a table name under 3 characters",
       { ...plain, TableName: "ab" },
       "1 validation error detected: Value 'ab' at 'tableName' failed to satisfy constraint: Member must have length greater than or equal to 3",
     ],
@@ -198,7 +198,7 @@ describe("CreateTable", () => {
       `${invalid}Number of attributes in KeySchema does not exactly match number of attributes defined in AttributeDefinitions`,
     ],
     [
-      "a sort key alone",
+      "a sort key without a partition key",
       { ...plain, KeySchema: [{ AttributeName: "pk", KeyType: "RANGE" }] },
       "Invalid KeySchema: The first KeySchemaElement is not a HASH key type",
     ],
@@ -208,7 +208,7 @@ describe("CreateTable", () => {
       `${invalid}ReadCapacityUnits and WriteCapacityUnits must both be specified when BillingMode is PROVISIONED`,
     ],
     [
-      "throughput with billing on demand",
+      "provisioned throughput with on-demand billing",
       { ...plain, ProvisionedThroughput: { ReadCapacityUnits: 1, WriteCapacityUnits: 1 } },
       `${invalid}Neither ReadCapacityUnits nor WriteCapacityUnits can be specified when BillingMode is PAY_PER_REQUEST`,
     ],
@@ -233,7 +233,7 @@ describe("CreateTable", () => {
       `${invalid}ProjectionType is INCLUDE, but NonKeyAttributes is not specified`,
     ],
     [
-      "included attributes with another projection",
+      "NonKeyAttributes with a KEYS_ONLY projection",
       withIndex({ Projection: { ProjectionType: "KEYS_ONLY", NonKeyAttributes: ["x"] } }),
       `${invalid}ProjectionType is KEYS_ONLY, but NonKeyAttributes is specified`,
     ],
@@ -250,13 +250,13 @@ describe("CreateTable", () => {
       `${invalid}Duplicate index name: same`,
     ],
     [
-      "a null where a structure belongs",
+      "a null element in KeySchema",
       { ...plain, KeySchema: [null] },
       "1 validation error detected: Value null at 'keySchema.1.member' failed to satisfy constraint: Member must not be null",
     ],
   ];
   for (const [what, input, message] of refused) {
-    it(`refuses ${what}`, async () => {
+    it(`refuses an invalid request: ${what}`, async () => {
       const error = await node.error("CreateTable", input);
       expect({ code: error.code, message: error.message }).toEqual({ code: "ValidationException", message });
       expect(node.tables.all()).toEqual([]);

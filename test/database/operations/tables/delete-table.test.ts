@@ -135,14 +135,14 @@ describe("DeleteTable", () => {
     expect(await status()).toBe("ACTIVE");
   });
 
-  it("leaves a sentinel row at the end of the item key range, so that scans stop before unrelated tombstones", async () => {
+  it("leaves an end marker after all item rows in storage, so that later scans stop there instead of stepping over tombstones", async () => {
     await node.run("DeleteTable", { TableName });
     await node.database.stop();
     const items = (await node.partitions.rows(0)).filter(({ key }) => key[0] === RecordKind.item);
     expect(tableIdOfItemKey(items.at(-1)!.key)).toBe(0xffff_ffff);
   });
 
-  it("does not let a late write bring an item back, even at a leader whose catalog is behind", async () => {
+  it("refuses a delayed write to the deleted table, even at a leader whose table catalog is stale", async () => {
     const table = node.tables.usable(TableName);
     const address = addressOfKey(table, { pk: { S: "late" }, sk: { S: "x" } });
     const json = Buffer.from(`{"pk":{"S":"late"},"sk":{"S":"x"}}`);

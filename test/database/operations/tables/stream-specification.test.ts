@@ -87,20 +87,20 @@ describe("StreamSpecification", () => {
       "Table has no stream to disable: TableName: Plain",
     ],
     [
-      "enabling without a view",
+      "enabling a stream without a StreamViewType",
       "Plain",
       { StreamEnabled: true },
       `${INVALID}If stream is being enabled then UpdateViewType is required`,
     ],
     [
-      "disabling with a view",
+      "a StreamViewType when disabling a stream",
       "Things",
       { StreamEnabled: false, StreamViewType: "KEYS_ONLY" },
       `${INVALID}If stream is being disabled, then UpdateViewType must not be specified`,
     ],
   ];
   for (const [what, TableName, StreamSpecification, message] of refused) {
-    it(`refuses ${what}`, async () => {
+    it(`is refused by UpdateTable if invalid: ${what}`, async () => {
       const error = await node.error("UpdateTable", { TableName, StreamSpecification });
       expect(error).toMatchObject({ code: "ValidationException", message });
     });
@@ -108,18 +108,18 @@ describe("StreamSpecification", () => {
 
   const neverCreated: [string, object, string][] = [
     [
-      "a stream without a view",
+      "a stream but no StreamViewType",
       { StreamEnabled: true },
       `${INVALID}Table is being created with a stream enabled, UpdateViewType is required`,
     ],
     [
-      "a view without a stream",
+      "a StreamViewType but no enabled stream",
       { StreamEnabled: false, StreamViewType: "KEYS_ONLY" },
       `${INVALID}Table is being created with a stream disabled, UpdateViewType should not be specified`,
     ],
   ];
   for (const [what, StreamSpecification, message] of neverCreated) {
-    it(`refuses a new table with ${what}`, async () => {
+    it(`is refused by CreateTable if invalid: ${what}`, async () => {
       const request = tableRequest("Others", "pk:S", { request: { StreamSpecification } });
       expect(await node.error("CreateTable", request)).toMatchObject({
         code: "ValidationException",

@@ -124,7 +124,7 @@ describe("tags", () => {
     ],
   ];
   for (const [operation, what, input, code, message] of refused) {
-    it(`${operation} refuses ${what}`, async () => {
+    it(`${operation} refuses an invalid request: ${what}`, async () => {
       const error = await node.error(operation, input);
       expect({ code: error.code, message: error.message }).toEqual({ code, message });
     });

@@ -100,7 +100,7 @@ describe("UpdateTable", () => {
       "The provisioned throughput for the table will not change. The requested value equals the current value. Current ReadCapacityUnits provisioned for the table: 5. Requested ReadCapacityUnits: 5. Current WriteCapacityUnits provisioned for the table: 5. Requested WriteCapacityUnits: 5. Refer to the Amazon DynamoDB Developer Guide for current limits and how to request higher limits.",
     ],
     [
-      "throughput of a table on demand",
+      "provisioned throughput for an on-demand table",
       "OnDemand",
       provisioned(5, 5),
       "ValidationException",
@@ -129,7 +129,7 @@ describe("UpdateTable", () => {
     ],
   ];
   for (const [what, table, input, code, message] of refused) {
-    it(`refuses ${what}`, async () => {
+    it(`refuses an invalid request: ${what}`, async () => {
       const error = await node.error("UpdateTable", { TableName: table, ...input });
       expect({ code: error.code, message: error.message }).toEqual({ code, message });
     });

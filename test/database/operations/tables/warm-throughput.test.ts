@@ -46,7 +46,7 @@ it("DescribeTable returns the warm throughput that was requested, and defaults f
   expect(await described()).toEqual(["13000/4500", "20000/5000"]);
 });
 
-it("records the warm throughput of an index that is added later", async () => {
+it("UpdateTable stores the WarmThroughput setting of a global index that it adds", async () => {
   await create(warm(13_000), {});
   const add = (throughput: object) =>
     update({

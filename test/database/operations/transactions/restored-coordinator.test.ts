@@ -41,7 +41,7 @@ function transact(start: { startId: string; bootCount: number }, TransactItems: 
 
 const allAt = (balance: number) => Object.fromEntries(IDS.map((id) => [id, balance]));
 
-it("a delayed abort from before a coordinator was restored does not undo part of its new transaction", async () => {
+it("a delayed abort, sent before the coordinator's disk was rolled back, does not abort part of a transaction started afterward", async () => {
   const { partitions } = sdk.node;
   const actions = [...DEPOSITS, check("late")];
   const spy = vi.spyOn(partitions, "write");
@@ -60,7 +60,7 @@ it("a delayed abort from before a coordinator was restored does not undo part of
   expect(await balances(sdk)).toMatchObject(allAt(11));
 });
 
-it("a coordinator restored from an old disk copy can run transactions, although its boot count went backward", async () => {
+it("a node restored from an old disk image can coordinate transactions, although its restart counter went backward", async () => {
   // The retry cancels the first attempt, which leaves a fence.
   await holdBeforeDecision(sdk, () => transact({ startId: "cccccccc", bootCount: 50 }, DEPOSITS));
   await transact({ startId: "bbbbbbbb", bootCount: 51 }, DEPOSITS);

@@ -37,12 +37,12 @@ it("a retry of a canceled transaction reports success if another attempt with it
   await expect(write(REFUSED, RETRY)).resolves.toEqual({});
 });
 
-it("a transaction that reuses the operation id of a different, canceled one does not get its cached error", async () => {
+it("a transaction succeeds even if it reuses the idempotency id of a different transaction that was canceled", async () => {
   await expect(write(REFUSED, RETRY)).rejects.toMatchObject(CANCELED);
   await expect(write(DEPOSITS, RETRY, "other")).resolves.toEqual({});
 });
 
-it("a committed transaction keeps its client token, even if a different request reserves that token later", async () => {
+it("a committed transaction can be repeated with its client token, even after another request tried to reuse the token", async () => {
   const lostClaims = beforeStep("claim", () => Promise.reject(throttled("claims")));
   await write([add("a", 1)]);
   lostClaims.mockRestore();
@@ -50,7 +50,7 @@ it("a committed transaction keeps its client token, even if a different request 
   await expect(write([add("a", 1)])).resolves.toEqual({});
 });
 
-it("a repeat of a committed transaction writes to all its partitions, so that eventual reads see it (R37)", async () => {
+it("repeating a committed transaction resends the commit to its partitions, so eventually consistent reads see it (R37)", async () => {
   const finish = vi.fn();
   beforeStep("finish", finish);
   await write(DEPOSITS);

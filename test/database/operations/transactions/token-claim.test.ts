@@ -88,7 +88,7 @@ describe("reserving a transaction's ClientRequestToken", () => {
       expect(await stored()).toEqual(first.slice(0, count));
     });
 
-    it("reports a reused token as a mismatch, even if the request's condition also fails", async () => {
+    it("fails with IdempotentParameterMismatchException if a different request reuses the token, even if its condition also fails", async () => {
       await put(first);
       const condition = { ConditionExpression: "attribute_exists(id)" };
       await expect(put(second.slice(0, count), {}, condition)).rejects.toMatchObject(MISMATCH);
@@ -105,7 +105,7 @@ describe("reserving a transaction's ClientRequestToken", () => {
       expect(await stored()).toEqual([]);
     });
 
-    it("reports an unknown outcome to a retry if the token's partition is unavailable (R11)", async () => {
+    it("fails a retried request with an unknown outcome if the partition that stores the token is unavailable (R11)", async () => {
       await put(first.slice(0, count));
       failClaims();
       await expect(put(first.slice(0, count), { retry: true })).rejects.toMatchObject({ outcome: "unknown" });

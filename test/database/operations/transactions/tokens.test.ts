@@ -54,7 +54,7 @@ describe.each([1, 8])("a transaction's ClientRequestToken, with %i partitions", 
     ["item", put("a", 1), put("a", 2)],
     ["condition", check("a"), check("a", { ConditionExpression: "attribute_exists(balance)" })],
     ["kind of action", check("a"), remove("a", check("a").ConditionCheck)],
-  ])("is refused if it is reused with another %s", async (_, first, second) => {
+  ])("is refused if it is reused in a request that differs in its %s", async (_, first, second) => {
     await write([first]);
     const before = await balances(sdk);
     await expect(write([second])).rejects.toMatchObject({
@@ -97,7 +97,7 @@ describe.each([1, 8])("a transaction's ClientRequestToken, with %i partitions", 
   });
 
   // Bypasses HTTP so that the two requests interleave.
-  it("that two different concurrent transactions share leaves neither of them partly applied", async () => {
+  it("leaves no transaction partly applied when two different ones use the same token concurrently", async () => {
     const random = new SeededRandom(7);
     const anyId = (): string => IDS[Math.floor(random.next() * IDS.length)]!;
     const expected = await balances(sdk);

@@ -69,7 +69,7 @@ describe("a connection on which the client stops sending", () => {
     ["without a byte", "", LIMITS.httpHeadersTimeoutMs],
     ["with half a head", REQUEST.subarray(0, 50), LIMITS.httpHeadersTimeoutMs],
     ["with half a body", REQUEST.subarray(0, REQUEST.length - 1), LIMITS.httpReceiveTimeoutMs],
-  ])("times out with 408 when it stalls %s", async (_, bytes, timeoutMs) => {
+  ])("times out with 408 if its first request is missing or incomplete (%s)", async (_, bytes, timeoutMs) => {
     client.write(bytes);
     await turns(4);
     clock.pass(timeoutMs - 1_000);

@@ -152,7 +152,7 @@ describe("pipelined requests", () => {
     ["a long body", rawRequest(JSON.stringify({ id: "long", more: "x".repeat(100_000) })), /"long"/],
     ["a packed body", rawRequest(gzipSync('{"id":"packed"}'), { "content-encoding": "gzip" }), /"packed"/],
   ])(
-    "get their responses in order when %s makes the connection switch to node:http",
+    "get their responses in order when an unusual one (%s) moves the connection from the custom HTTP parser to node:http",
     async (_, odd, expected) => {
       const client = await connected();
       const one = (id: number): Buffer => rawRequest(JSON.stringify({ id, bytes: 20_000 }));

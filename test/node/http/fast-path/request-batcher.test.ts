@@ -25,7 +25,7 @@ class HeldClock extends SystemClock {
 let clock: HeldClock;
 beforeEach(() => void (clock = new HeldClock()));
 
-describe("RequestBatcher", () => {
+describe("the batcher that groups HTTP requests arriving in the same event loop turn", () => {
   const IDS = Array.from({ length: 300 }, (_, id) => id);
   let begun: number[];
   let gather: RequestBatcher;

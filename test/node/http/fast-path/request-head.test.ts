@@ -95,7 +95,7 @@ describe("the custom parser of HTTP request headers", () => {
     "Date: now",
     "Hosts: b",
     "Content-Lengths: 7",
-  ])("accepts the header line %j", (line) => {
+  ])("accepts a well-formed header line (%j)", (line) => {
     expect(readHead(withLine(line))).toMatchObject({ bodyBytes: 5, headers: { host: "a" } });
   });
 
@@ -103,7 +103,7 @@ describe("the custom parser of HTTP request headers", () => {
     ["0", 0],
     ["007", 7],
     ["999999999999999", 999_999_999_999_999],
-  ])("accepts Content-Length: %s", (length, bodyBytes) => {
+  ])("accepts a valid Content-Length (%s)", (length, bodyBytes) => {
     expect(readHead(headOf([REQUEST_LINE, "Host: a", `Content-Length: ${length}`]))).toMatchObject({
       bodyBytes,
     });
@@ -137,7 +137,7 @@ describe("the custom HTTP parser falls back to node:http for", () => {
     " POST / HTTP/1.1",
     "PRI * HTTP/2.0",
     "\u0016\u0003\u0001",
-  ])("the request line %j", (line) => {
+  ])("an unusual or malformed request line (%j)", (line) => {
     expect(readHead(headOf([line, ...LEAST.slice(1)]))).toBe(OTHER);
   });
 
@@ -181,7 +181,7 @@ describe("the custom HTTP parser falls back to node:http for", () => {
     "Connection: upgrade",
     "Connection: te",
     "Connection:",
-  ])("the header line %j", (line) => {
+  ])("a header line that is malformed or needs special handling (%j)", (line) => {
     expect(readHead(withLine(line))).toBe(OTHER);
     expect(readHead(headOf([REQUEST_LINE, line, ...LEAST.slice(1)]))).toBe(OTHER);
   });

@@ -10,7 +10,7 @@ import { ManualClock } from "../../../support/single-node.js";
 import { turns } from "../../http/raw-client.js";
 import { TestGate } from "./test-gate.js";
 
-it("requests share rate-limited credential cache refreshes, but never one that began before they arrived", async () => {
+it("concurrent requests that need fresh credentials share one rate-limited cache refresh, which starts after they arrived", async () => {
   const clock = new ManualClock();
   let refreshes = 0;
   const refresh = new SharedRefresh(async () => refreshes++, clock);
@@ -29,7 +29,7 @@ it("a request fails with ServiceUnavailable if the credential cache refresh hang
   await expect(waiting).rejects.toMatchObject({ code: "ServiceUnavailable" });
 });
 
-it("tracks authentication failures for up to 10,000 addresses, for one second", () => {
+it("the count of authentication failures per client address holds at most 10,000 addresses, and is reset after a second", () => {
   const counts = new FailureCounts();
   expect(Array.from({ length: 10_001 }, (_, i) => counts.add(`address ${i}`, 0)).indexOf(true)).toBe(10_000);
   expect(counts.add("another", 1_000)).toBe(false);

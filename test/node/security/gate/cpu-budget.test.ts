@@ -33,7 +33,7 @@ function roleSession(name: string, action: string): Credentials {
   return world.user(name, action, { principal: { ...principal, kind: "session", roleArn } });
 }
 
-describe("the per-principal limit on wasted CPU time, over HTTP", () => {
+describe("the per-principal budget for CPU time spent on rejected HTTP requests", () => {
   let client: RawClient;
   beforeEach(async () => {
     const limits = { requestBytesMax: 16_000_000 };
@@ -85,7 +85,7 @@ describe("the per-principal limit on wasted CPU time, over HTTP", () => {
     expect(results.at(-1)).toBe("ThrottlingException");
   });
 
-  it("throttles a role's unauthorized sessions together, and spares its authorized ones", async () => {
+  it("is shared by a role's sessions that keep being denied, but does not throttle that role's authorized sessions", async () => {
     const revoked = getItem(world, roleSession("revoked", "s3:*"));
     expect(await send(revoked, 12)).toBe("ThrottlingException");
     expect(await send(getItem(world, roleSession("honest", "*")))).toBe("served");
@@ -93,7 +93,7 @@ describe("the per-principal limit on wasted CPU time, over HTTP", () => {
     expect(await send(getItem(world, roleSession("other", "s3:*")), 7)).toBe("ThrottlingException");
   });
 
-  it("still serves an authorized request whose decompression exceeds the limit", async () => {
+  it("does not block an authorized request, even if decompressing it takes more CPU time than is left", async () => {
     const reader = world.user("reader", "dynamodb:GetItem");
     expect(await send(getItem(world, reader, '{"action":"s3:Get"}'), 5)).toBe("AccessDeniedException");
     const body = gzipSync("{}".padEnd(15e6));
@@ -117,7 +117,7 @@ describe("the per-principal limit on wasted CPU time, over HTTP", () => {
   });
 });
 
-describe("the per-principal limit on wasted CPU time, over gRPC", () => {
+describe("the per-principal budget for CPU time spent on rejected or wasteful gRPC traffic", () => {
   const { path } = databaseService.GetItem;
   let port: GrpcPort;
   beforeEach(async () => {
@@ -147,21 +147,24 @@ describe("the per-principal limit on wasted CPU time, over gRPC", () => {
   it.each([
     ["GetItemRequest", path],
     ["PipelineRequest", pipelineMethod.path],
-  ] as const)("serves an authorized %s whose decoding has used up the CPU budget", async (type, method) => {
-    // A single expensive rejection is tolerated.
-    costMs = 300;
-    expect(await call(nobody)).toBe("7");
-    const somebody = world.user("nobody", "*");
-    const decode = vi.spyOn(covey.v1[type], "decode").mockImplementation(() => {
-      world.clock.nowMs += costMs;
-      return { calls: [{ id: 1, operation: "GetItem", body: Buffer.from("{}") }] } as never;
-    });
-    onTestFinished(() => decode.mockRestore());
-    expect(await statusOf(port.open(port.connect(), method, somebody).end(framed()))).toBe("0");
-  });
+  ] as const)(
+    "does not block an authorized call (%s), even if decoding it uses up the budget",
+    async (type, method) => {
+      // A single expensive rejection is tolerated.
+      costMs = 300;
+      expect(await call(nobody)).toBe("7");
+      const somebody = world.user("nobody", "*");
+      const decode = vi.spyOn(covey.v1[type], "decode").mockImplementation(() => {
+        world.clock.nowMs += costMs;
+        return { calls: [{ id: 1, operation: "GetItem", body: Buffer.from("{}") }] } as never;
+      });
+      onTestFinished(() => decode.mockRestore());
+      expect(await statusOf(port.open(port.connect(), method, somebody).end(framed()))).toBe("0");
+    },
+  );
 
   it.each([40, 300])(
-    "ends a stream whose messages take %i ms each to decode, even if all its calls are authorized",
+    "ends a stream whose messages are persistently slow to decode (%i ms each), even if all its calls are authorized",
     async (ms) => {
       costMs = 0;
       const decode = vi.spyOn(covey.v1.PipelineRequest, "decode").mockImplementation(() => {
@@ -195,7 +198,7 @@ describe("the per-principal limit on wasted CPU time, over gRPC", () => {
       expect(await statusOf(port.open(session, path, reader).end(framed(Buffer.alloc(2_000))))).toBe("0");
   });
 
-  it("ends a stream with status UNKNOWN partway through a batch of denied calls", async () => {
+  it("ends a stream with status UNKNOWN when a batch of denied calls uses up the budget, and skips the rest of the batch", async () => {
     const calls = Array(100).fill({ operation: "GetItem", body: Buffer.from("{}") });
     const stream = port.open(port.connect(), pipelineMethod.path, nobody);
     expect(await statusOf(stream.end(framed(pipelineMethod.requestSerialize({ calls }))))).toBe("2");

@@ -155,7 +155,7 @@ it("a flood of resumed TLS sessions evicts unauthenticated gRPC connections, not
   expect([node.destroyed, client.destroyed]).toEqual([false, false]);
 });
 
-it("gossip exchanges packets despite idle connections, and survives a reply to port 0", async () => {
+it("the gossip port keeps serving requests despite many idle connections and an attempt to send to the invalid UDP port 0", async () => {
   const handlers = { datagram: () => undefined, request: (bytes: Uint8Array) => bytes };
   const sockets = new Sockets(world.clock, { bind: { host, port: 0 }, handlers, requestTimeoutMs: 60_000 });
   const port = await sockets.start();

@@ -113,6 +113,9 @@ it.each([
   ["grpc-encoding", "gzip", "12"],
   ["grpc-timeout", "99999999m", "0"],
   ["grpc-timeout", "99999999999999999999m", "3"],
-])("a call with the header %s: %s gets gRPC status %s", async (name, value, status) => {
-  expect(await getStatus(session(), { [name]: value })).toBe(status);
-});
+])(
+  "a gRPC call is refused if it asks for compression or has an out-of-range timeout (header %s: %s gives status %s)",
+  async (name, value, status) => {
+    expect(await getStatus(session(), { [name]: value })).toBe(status);
+  },
+);

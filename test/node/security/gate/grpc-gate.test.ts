@@ -84,7 +84,7 @@ it("every gRPC method refuses a call that is unsigned, or signed for another met
   expect(fixture.database.executions).toEqual([]);
 });
 
-it("a principal without permissions may call only two gRPC methods: GetTopology and Pipeline", async () => {
+it("a principal without permissions is denied every gRPC method except reading the topology and opening a stream for multiplexed calls", async () => {
   const credentials = world.user("nobody", "s3:*");
   const allowed = [];
   for (const [name, { path }] of Object.entries({ ...databaseService, ...clusterService }))

@@ -111,13 +111,18 @@ describe("HTTP authentication with SigV4", () => {
   it.each([
     [300_000, "served"],
     [300_001, INVALID],
-  ])("given a session token dated %i ms in the future, responds: %s", async (aheadMs, expected) => {
-    const principal = {
-      ...world.known.get(world.alice.accessKeyId)!.principal,
-      issuedAtMs: world.clock.nowMs + aheadMs,
-    };
-    expect(await outcome(signed({ credentials: world.user("session", "*", { principal }) }))).toBe(expected);
-  });
+  ])(
+    "accepts a session token issued at most five minutes in the future (%i ms ahead: %s)",
+    async (aheadMs, expected) => {
+      const principal = {
+        ...world.known.get(world.alice.accessKeyId)!.principal,
+        issuedAtMs: world.clock.nowMs + aheadMs,
+      };
+      expect(await outcome(signed({ credentials: world.user("session", "*", { principal }) }))).toBe(
+        expected,
+      );
+    },
+  );
 
   it.each([
     [1, /^served/],
@@ -229,7 +234,7 @@ describe("HTTP authentication with SigV4", () => {
   });
 
   it.each(["short", "x".repeat(64)])(
-    "scopes the SDK's invocation id (%s) to the principal, not to the access key",
+    "derives the same idempotency id from an SDK invocation id (%s) for all of a user's access keys, and a different one for another user",
     async (id) => {
       const users = [
         world.alice,
@@ -299,7 +304,7 @@ it.each([
   ["any", 403],
   ["none", 200],
 ] as const)(
-  "with authentication %s, passes IAM requests on without a caller, and audits them",
+  "with authentication set to %s, IAM requests run without a caller identity, and are audited as from an unknown user",
   async (authentication, unsigned) => {
     await start(authentication);
     expect((await sendForm(undefined)).status).toBe(unsigned);
