@@ -34,6 +34,11 @@ export function parentOf(foundingCount: number, child: PartitionId): PartitionId
   return child - foundingCount * 2 ** (firstDepthOf(foundingCount, child) - 1);
 }
 
+/** Whether two partitions descend from the same founding partition. */
+export function areRelated(foundingCount: number, a: PartitionId, b: PartitionId): boolean {
+  return a % foundingCount === b % foundingCount;
+}
+
 /** Returns a partition's tokens at a depth, which must not be below its first. */
 export function tokensOf(foundingCount: number, partition: PartitionId, depth: number): TokenRange {
   let slot = partition % foundingCount;

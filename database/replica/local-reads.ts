@@ -56,7 +56,7 @@ export class LocalReads {
     );
   }
 
-  /** Reads a page of the rows with one token from any eligible replica. Throws the same errors as `PartitionRouter.read`. */
+  /** Reads a page of the rows with one token from any eligible replica. Throws the same errors as `Partitions.read`. */
   async page(token: number, request: PageRequest, options: ReadOptions): Promise<Page> {
     let page: Page | undefined;
     const readHere = async (view: PartitionView): Promise<Uint8Array> => {

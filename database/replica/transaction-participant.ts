@@ -61,6 +61,7 @@ import type { Draft } from "./draft.js";
 import { bytesOfEffects } from "./entry-size.js";
 import { evaluateItemWrite, tableNotFound } from "./item-write.js";
 import { applyPrepared } from "./prepared-write.js";
+import { areRelated } from "../../core/partition-map.js";
 
 export interface ParticipantInputs extends ChangeServices {
   readonly tables: TableLookup;
@@ -126,7 +127,7 @@ export class TransactionWrite {
     }
     // Detect another request using the same token. The deciders of one request's attempts come from one founding partition.
     const { foundingCount } = this.#context.range;
-    if (record !== undefined && record.decider % foundingCount !== decider % foundingCount)
+    if (record !== undefined && !areRelated(foundingCount, record.decider, decider))
       return resultOnly({ kind: "mismatch" });
     if (record !== undefined && !sameAttempt(record.attempt, attempt)) return inProgress(record, decider);
     const results = this.#evaluate(actions, "none", record?.kind === "prepared");

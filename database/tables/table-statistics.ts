@@ -42,7 +42,7 @@ export class TableStatistics {
     this.#clock = clock;
   }
 
-  /** Returns the stats keyed by index id, with 0 for the table. PartitionRouter that cannot be read count as empty. */
+  /** Returns the stats keyed by index id, with 0 for the table. Partitions that cannot be read count as empty. */
   async of(table: TableDefinition): Promise<ReadonlyMap<number, ItemStats>> {
     // The sums of a CREATING table are not cached, because they would still be shown once it is ACTIVE.
     if (table.isLoading === true || this.#hasAllPartitions()) return await this.#sum(table);

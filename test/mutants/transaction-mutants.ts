@@ -31,7 +31,7 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
       "partitions: Partitions, isRetry = false): Placement",
     ),
     patch(WRITER, "(this.#request.actions, now)", "(this.#request.actions, now, this.#context.retry)"),
-    patch(REPLICA, "record.decider % foundingCount !== decider % foundingCount", "false"),
+    patch(REPLICA, "!areRelated(foundingCount, record.decider, decider)", "false"),
   ),
   mutant(
     "T3",
