@@ -29,8 +29,9 @@ export function diffTopologies(before: Uint8Array, after: Uint8Array): Uint8Arra
 export function patchTopology(snapshot: Uint8Array, patches: readonly Uint8Array[]): Uint8Array {
   const document = parse(snapshot);
   for (const [name, change] of patches.flatMap((patch) => Object.entries(parse(patch)))) {
-    const [was, rows] = [document[name], rowsSchema.safeParse(change).data];
-    if (Array.isArray(was) && rows !== undefined) Object.assign(was, rows);
+    const was = document[name];
+    const rows = Array.isArray(was) ? rowsSchema.safeParse(change).data : undefined;
+    if (rows !== undefined) Object.assign(was as unknown[], rows);
     else document[name] = change ?? undefined;
   }
   return encode(document);

@@ -18,6 +18,8 @@ const NAMED_MAX = 10;
 export interface FenceCheckOptions {
   readonly isReachable: (nodeId: NodeId) => boolean;
   readonly isDead: (member: TopologyMember) => boolean;
+  /** Tries to open the idle links to these nodes, so that `isDead` does not rest on gossip alone (S19). */
+  readonly dial: (nodes: readonly NodeId[]) => Promise<void>;
   /** Commits a log entry that changes nothing. Rejects with CoveyError. */
   readonly commitBarrier: (partition: PartitionId) => Promise<unknown>;
 }
@@ -26,7 +28,7 @@ export interface FenceCheckOptions {
 export async function checkFences(
   before: Topology,
   after: Topology,
-  { isReachable, isDead, commitBarrier }: FenceCheckOptions,
+  { isReachable, isDead, dial, commitBarrier }: FenceCheckOptions,
 ): Promise<Refused | undefined> {
   if (after.lineage?.id !== before.lineage?.id) return undefined;
   const stores = after.fenced.slice(before.fenced.length);
@@ -59,6 +61,7 @@ export async function checkFences(
     );
   }
   // A member that has come back may have been part of these majorities.
+  await dial(members.map(({ nodeId }) => nodeId));
   return members.every(isDead) ? undefined : refused("wrongState", `${namesOf(members)} is alive again`);
 }
 

@@ -11,6 +11,8 @@ import { isMember } from "./admission.js";
 import { decodeTopologyMessage, encodeTopologyMessage, TOPOLOGY_TOPIC } from "./topology-message.js";
 
 const ASK_MS = 1_000;
+/** A refused node asks every member within so many rounds, because an operator may use any of them to admit it (`newcomers.ts`). */
+const ROUNDS_MAX = 30;
 
 export interface JoinOptions {
   readonly self: MemberDescription;
@@ -79,7 +81,9 @@ export class Join {
       return;
     }
     const bytes = encodeTopologyMessage({ kind: "join", clusterName, member: self, ...build });
-    transport.send(there[this.#asked++ % there.length]!, { kind: "control", topic: TOPOLOGY_TOPIC, bytes });
+    const count = this.#refusal === undefined ? 1 : Math.ceil(there.length / ROUNDS_MAX);
+    for (let i = 0; i < count; i++)
+      transport.send(there[this.#asked++ % there.length]!, { kind: "control", topic: TOPOLOGY_TOPIC, bytes });
   }
 
   #onDocument(topology: Topology): void {

@@ -40,14 +40,16 @@ import {
 } from "./recovery-message.js";
 import { findMember } from "./topology-request.js";
 import type { TopologyDriver } from "./topology-driver.js";
+import type { FenceCheckOptions } from "./fence-check.js";
 
-/** Timeout for all survivors to reply. */
+/** Timeout for all survivors to reply. It grows with the members, because each reply has a topology to decode. */
 const REPLY_MS = 5_000;
+const REPLY_MS_PER_MEMBER = 20;
 /** Timeout for the recovered system group to record its first topology. */
 const RECORD_MS = 20_000;
 const RECORD_RETRY_MS = 200;
 
-export interface RecoveryDriverOptions {
+export interface RecoveryDriverOptions extends Pick<FenceCheckOptions, "dial"> {
   readonly self: NodeId;
   readonly clock: Clock;
   readonly newUuid: () => string;
@@ -142,7 +144,8 @@ export class Recovery {
   async #gather(
     names: readonly string[],
   ): Promise<{ plan: RecoveryPlan; attempt: Attempt; base: Topology } | Refused> {
-    const { self, topology: driver, isDead, transport } = this.#options;
+    const { self, topology: driver, isDead, dial, transport } = this.#options;
+    await dial(driver.topology.members.map(({ nodeId }) => nodeId));
     const { members } = driver.topology;
     const lost: TopologyMember[] = [];
     for (const name of names) {
@@ -237,11 +240,12 @@ export class Recovery {
     }
   }
 
-  /** Resolves when `isComplete` returns true, or after `REPLY_MS`. */
+  /** Resolves when `isComplete` returns true, or when the time is up. */
   #awaitReplies(attempt: Attempt, isComplete: () => boolean): Promise<void> {
     if (isComplete()) return Promise.resolve();
     return new Promise((resolve) => {
-      const cancel = this.#options.clock.after(REPLY_MS, resolve);
+      const { clock, topology: driver } = this.#options;
+      const cancel = clock.after(REPLY_MS + driver.topology.members.length * REPLY_MS_PER_MEMBER, resolve);
       attempt.onReply = () => {
         if (!isComplete()) return;
         cancel();

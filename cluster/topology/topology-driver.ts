@@ -57,7 +57,7 @@ const ASK_MS = 100;
 
 export interface TopologyDriverOptions
   extends
-    Pick<FenceCheckOptions, "commitBarrier">,
+    Pick<FenceCheckOptions, "commitBarrier" | "dial">,
     Pick<SplitsOptions, "sendSplitStep">,
     Pick<TopologyApplierOptions, "growStore"> {
   readonly self: NodeId;
@@ -316,6 +316,7 @@ export class TopologyDriver {
     if (message.kind !== "document") this.#send(from, { kind: "document", topology: this.topology });
     else if (this.#options.mayBeOutdated() && memberOf(message.topology, from))
       this.#applier.offer(message.topology);
+    else if (message.topology.epoch > this.#applier.newestEpoch) this.#fetchFromMemberOf(message.topology);
   }
 
   /**
@@ -363,6 +364,15 @@ export class TopologyDriver {
       case "joinRefused":
         return;
     }
+  }
+
+  /** In a large cluster, only voters gossip the newest epoch (S19), and all of them may have joined while this node was away. */
+  #fetchFromMemberOf(newer: Topology): void {
+    const { transport } = this.#options;
+    const source = this.topology.members.find(
+      ({ nodeId }) => memberOf(newer, nodeId) && transport.isLinked(nodeId),
+    );
+    if (source !== undefined) this.#send(source.nodeId, { kind: "fetch" });
   }
 
   get #recorded(): Topology | undefined {

@@ -4,7 +4,7 @@
  * acted on (R30).
  *
  * Every member gets every write to the group. So from cluster version 2 on, the group has a snapshot and the patches since then,
- * and a new snapshot is written only when the patches would be larger than it (S19).
+ * and a new snapshot is written only when the patches would be too many, or larger than it (S19).
  */
 import { decodeTopology, encodeTopology } from "../../ring/topology-codec.js";
 import type { Topology } from "../../ring/topology.js";
@@ -22,6 +22,8 @@ import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 export const TOPOLOGY_RECORD = "topology";
 /** Key of the number of patches. Every change at cluster version 2 writes it, so of two concurrent changes one fails (R29). */
 export const PATCH_COUNT_RECORD = "topology-patches";
+/** Every node reads all patches at each change. */
+const PATCHES_MAX = 128;
 
 const STORED_KEY = new TextEncoder().encode("topology");
 
@@ -59,7 +61,8 @@ export function topologyRecordsIn(group: Pick<SystemGroup, "get">): TopologyReco
     const whole = { key: TOPOLOGY_RECORD, expectedVersion: snapshot?.version ?? 0, value };
     if (count === undefined) return next.clusterVersion < CLUSTER_VERSION_0_2 ? [whole] : [whole, counted(0)];
     const patch = diffTopologies(document!, value);
-    if (patches.reduce((bytes, one) => bytes + one.value.length, patch.length) < value.length)
+    const bytes = patches.reduce((sum, one) => sum + one.value.length, patch.length);
+    if (bytes < value.length && patches.length < PATCHES_MAX)
       return [
         { key: patchKey(patches.length), expectedVersion: 0, value: patch },
         counted(patches.length + 1),

@@ -3,7 +3,7 @@ import { totalmem } from "node:os";
 import { SYSTEM_PARTITION } from "../../core/ids.js";
 import type { Member } from "../../gossip/wire/member.js";
 import { keptHints } from "../../replication/kept-hints.js";
-import type { Transport } from "../../replication/transport.js";
+import type { OnDemandLinks } from "../runtime/on-demand-links.js";
 import { exposedHost } from "../config/exposure.js";
 import type { NodeConfig } from "../config/settings.js";
 import type { Metrics } from "../metrics/metrics.js";
@@ -22,7 +22,7 @@ const HANDOVER_TIMEOUT_MS = 60_000;
 
 export interface NodeMonitorOptions extends ProcessContext {
   readonly services: ClusterServices;
-  readonly transport: Transport;
+  readonly transport: OnDemandLinks;
   readonly metrics: Metrics;
   readonly drain: Drain;
   readonly members: () => readonly Member[];
@@ -41,6 +41,7 @@ export async function createMonitor(options: NodeMonitorOptions): Promise<Cluste
     inspector: services.database.inspector,
     topology: () => services.topology.topology,
     reliesOnVoters: () => services.reliesOnVoters,
+    dial: (nodes) => transport.dial(nodes),
     hasLostMajority: () => services.majority.isLost,
     isStarting: () => services.startupNotReadyReason !== "",
     clockOffsets: () => services.replication.clockOffsets(),

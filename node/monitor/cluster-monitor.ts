@@ -33,6 +33,7 @@ const PAST_TIMEOUT_MS = 10_000;
 const PAST_ATTEMPTS_MS = 60_000;
 /** A voter may have to wait for a history, and then for a poll. */
 const SUMMARY_TIMEOUT_MS = 3 * REPLY_TIMEOUT_MS;
+const VOTERS_ASKED_MAX = 2;
 const DRAIN_TIMEOUT_MS = 8_000;
 /** A node gives the object store this long to respond to a check. */
 export const STORE_CHECK_MS = 5_000;
@@ -44,6 +45,8 @@ export interface ClusterMonitorOptions extends Omit<PeerPollOptions, "replies"> 
   readonly members: () => readonly Member[];
   /** Whether this node leaves the polls to the system group's voters (S19). */
   readonly reliesOnVoters: () => boolean;
+  /** Opens the idle links to these nodes, or gives up after a few seconds. */
+  readonly dial: (nodes: readonly NodeId[]) => Promise<void>;
   readonly hasLostMajority: () => boolean;
   /** True until this node has caught up with what happened while it was away. */
   readonly isStarting: () => boolean;
@@ -84,7 +87,8 @@ export class ClusterMonitor {
   readonly #summaries: { readonly [Name in Summary]: (about?: string) => Promise<PollReply<Name>> } = {
     allNodes: () => this.#allNodes(),
     allPartitions: () => this.#allPartitions(),
-    allLoad: (afterMs) => this.#allLoad(Number(afterMs)),
+    allLoad: (afterMs) => this.#allLoad(Number(afterMs), false),
+    allLoadByNode: (afterMs) => this.#allLoad(Number(afterMs), true),
     allHeat: (afterMs) => this.#allHeat(Number(afterMs)),
     allEvents: (afterMs) => this.#allEvents(Number(afterMs)),
     allUsage: async () => {
@@ -191,9 +195,8 @@ export class ClusterMonitor {
     return { nodeId: self, atMs: clock.wallMs(), nodes: shifted, total };
   }
 
-  async history({ afterMs, perNode }: ParsedInput<"history">): Promise<RouteOutput<"history">> {
-    const { stepMs, points } = await this.#summary("allLoad", `${afterMs}`);
-    return { stepMs, points: perNode ? points : points.map(({ atMs, total }) => ({ atMs, total })) };
+  history({ afterMs, perNode }: ParsedInput<"history">): Promise<RouteOutput<"history">> {
+    return this.#summary(perNode ? "allLoadByNode" : "allLoad", `${afterMs}`);
   }
 
   heat({ afterMs }: ParsedInput<"heat">): Promise<RouteOutput<"heat">> {
@@ -300,13 +303,16 @@ export class ClusterMonitor {
     about?: string,
     timeoutMs = SUMMARY_TIMEOUT_MS,
   ): Promise<PollReply<Name>> {
-    const { reliesOnVoters, topology, transport } = this.#options;
-    const voter = reliesOnVoters()
-      ? topology().voters.find((nodeId) => transport.isLinked(nodeId))
-      : undefined;
-    const reply =
-      voter === undefined ? undefined : (await this.#poll.ask(name, [voter], timeoutMs, about)).get(voter);
-    return reply ?? this.#summaries[name](about);
+    const { reliesOnVoters, topology, transport, dial } = this.#options;
+    if (reliesOnVoters()) {
+      const isLinked = (nodeId: NodeId): boolean => transport.isLinked(nodeId);
+      for (const voter of topology().voters.filter(isLinked).slice(0, VOTERS_ASKED_MAX)) {
+        const reply = (await this.#poll.ask(name, [voter], timeoutMs, about)).get(voter);
+        if (reply !== undefined) return reply;
+      }
+      await dial(this.#memberIds().filter(isLinked));
+    }
+    return this.#summaries[name](about);
   }
 
   async #allNodes(): Promise<RouteOutput<"nodes">> {
@@ -350,10 +356,10 @@ export class ClusterMonitor {
     };
   }
 
-  async #allLoad(afterMs: number): Promise<RouteOutput<"history">> {
+  async #allLoad(afterMs: number, perNode: boolean): Promise<RouteOutput<"history">> {
     await this.#briefly(this.#past());
     const points = this.#history.load.filter(({ atMs }) => atMs > afterMs);
-    return { stepMs: STEP_MS, points };
+    return { stepMs: STEP_MS, points: perNode ? points : points.map(({ atMs, total }) => ({ atMs, total })) };
   }
 
   async #allHeat(afterMs: number): Promise<RouteOutput<"heat">> {

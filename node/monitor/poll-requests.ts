@@ -49,8 +49,9 @@ const hot = z.object({
 const SUMMARIES = {
   allNodes: api.nodes,
   allPartitions: api.partitions,
-  /** These three are about the time after which to begin. */
+  /** These four are about the time after which to begin. */
   allLoad: api.history,
+  allLoadByNode: api.history,
   allHeat: api.heat,
   allEvents: api.events,
   allUsage: z.object({ windowMs: count, tables: usageRows }),

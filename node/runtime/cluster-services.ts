@@ -51,6 +51,8 @@ import { configurationsOf } from "../../cluster/topology/topology-applier.js";
 import { decodeSealTime } from "../../database/commands/split-commands.js";
 import { familyOf } from "../../storage/store.js";
 import { MemberProgress } from "./member-progress.js";
+import { ANNOUNCED_MS } from "./epoch-gossip.js";
+import type { OnDemandLinks } from "./on-demand-links.js";
 
 /**
  * Time allowed after startup for gossip to discover all members. After that, an undiscovered member is considered dead.
@@ -67,7 +69,7 @@ const HANDOVER_MS = 1_000;
 export const CLIENTS_TOPIC = "clients";
 
 export interface ClusterServicesOptions extends RuntimeContext {
-  readonly transport: Transport;
+  readonly transport: Transport & Pick<OnDemandLinks, "dial">;
   readonly gossip: Pick<GossipDriver, "self" | "members" | "member" | "updateSelf">;
   /** Returns the members whose links stay open, or undefined if all do (S19). */
   readonly neighbors: () => ReadonlySet<NodeId> | undefined;
@@ -132,7 +134,10 @@ export class ClusterServices {
       ...options,
       newId: options.platform.newId,
       hub: () => (this.reliesOnVoters ? this.topology.onDuty : undefined),
-      known: (version) => this.#memberIds().filter((nodeId) => this.#systemVersionOf(nodeId) >= version),
+      known: (version) =>
+        [this.replication.self, ...this.#neighbors()].filter(
+          (nodeId) => this.#systemVersionOf(nodeId) >= version,
+        ),
       untilNeighbors: (version) => this.systemGroup.untilPeers(version),
     });
     this.topology = this.#createTopology();
@@ -160,6 +165,7 @@ export class ClusterServices {
       transport: options.transport,
       replication: this.replication,
       topology: this.topology,
+      dial: (nodes) => options.transport.dial(nodes),
       isDead: ({ nodeId }) => this.#isDead(nodeId),
       log: (what, message) => options.logger.warn(what, message),
     });
@@ -247,7 +253,10 @@ export class ClusterServices {
     const isDiscovering =
       !hasHeard && config.seeds.length > 0 && clock.monotonicMs() - this.#startedMs < DISCOVERY_MS;
     const isBehind = live.some(({ status }) => status.epoch > epoch);
-    if (isDiscovering || isBehind)
+    // The voters that announced the newest epoch may be the nodes that have lost it (S19).
+    const isEarly =
+      this.#options.neighbors() !== undefined && clock.monotonicMs() - this.#startedMs < ANNOUNCED_MS;
+    if (isDiscovering || isBehind || isEarly)
       throw new CoveyError("ServiceUnavailable", "the topology may be out of date");
     const epochMin = Math.floor(clock.wallMs() / 1_000);
     const skipsRevisions = voters.includes(directory.nodeId);
@@ -466,13 +475,13 @@ export class ClusterServices {
     });
   }
 
-  #memberIds(): NodeId[] {
-    return this.topology.topology.members.map(({ nodeId }) => nodeId);
+  #neighbors(): NodeId[] {
+    const all = this.#options.neighbors() ?? this.topology.topology.members.map(({ nodeId }) => nodeId);
+    return [...all].filter((nodeId) => nodeId !== this.replication.self);
   }
 
   #linkedNeighbors(): NodeId[] {
-    const { neighbors, transport } = this.#options;
-    return [...(neighbors() ?? this.#memberIds())].filter((nodeId) => transport.isLinked(nodeId));
+    return this.#neighbors().filter((nodeId) => this.#options.transport.isLinked(nodeId));
   }
 
   /** Returns how far a member has said that it has applied the system group's log. */
@@ -542,6 +551,7 @@ export class ClusterServices {
         isDead: ({ nodeId }) => this.#isDead(nodeId),
       },
       mayBeOutdated: () => this.#options.distrusted() || directory.hasUnrecordedLoss,
+      dial: (nodes) => transport.dial(nodes),
       commitBarrier: (partition) =>
         this.replication.write(partition, BARRIER, {
           ...REPEATABLE,

@@ -9,6 +9,8 @@ import type { Epoch } from "../../core/ids.js";
 const INTERVAL_MS = 3_000;
 /** How long the voters' announcement may take to arrive. */
 const VOTERS_MS = 10_000;
+/** If the voters no longer gossip the newest epoch, every node hears it from another within this time. */
+export const ANNOUNCED_MS = 2.5 * VOTERS_MS;
 
 export interface EpochGossipOptions {
   readonly clock: Pick<Clock, "after">;

@@ -141,8 +141,11 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
     });
     this.nodeStore = new NodeStore({
       ...context,
-      notifyPeer: ({ nodeId }) =>
-        this.transport.send(nodeId, { kind: "control", topic: STORE_TOPIC, bytes: new Uint8Array() }),
+      notifyPeer: ({ nodeId }) => {
+        // A voter could not ask every member every second. Its regular polls still find a copy that is older than a few seconds.
+        if (this.#neighbors?.replicas.has(nodeId) !== false)
+          this.transport.send(nodeId, { kind: "control", topic: STORE_TOPIC, bytes: new Uint8Array() });
+      },
       onFailure: (cause) => this.fail(cause instanceof StorageError ? cause : new StoreFailedError(cause)),
     });
     this.drain = new Drain(clock, () => this.#services);
@@ -481,15 +484,18 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
   // Normal operation as a cluster member.
 
   /**
-   * In a large cluster, a store is remembered by the nodes that count its votes (S19). Any other node that refuses a link is asked
-   * too, because it may remember the store from an earlier time.
+   * In a large cluster, a store is remembered by its node's neighbors (S19). Other nodes may remember it from an earlier time, so they
+   * are asked too if their link does not open, and after an accepted loss.
    */
   #storePeers(): StorePeer[] {
-    const replicas = this.#neighbors?.replicas;
+    const neighbors = this.#directory.hasUnrecordedLoss ? undefined : this.#neighbors?.all;
     const mayRefuse = (node: Member): boolean =>
-      this.#services !== undefined && isLive(node) && !this.transport.isLinked(node.nodeId);
+      this.#services !== undefined &&
+      isLive(node) &&
+      node.status.formatted &&
+      !this.transport.isLinked(node.nodeId);
     const isAsked = (node: Member): boolean =>
-      replicas?.has(node.nodeId) !== false || !this.#memberIds.has(node.nodeId) || mayRefuse(node);
+      neighbors?.has(node.nodeId) !== false || !this.#memberIds.has(node.nodeId) || mayRefuse(node);
     return storePeersOf(this.#directory.nodeId, this.members().filter(isAsked), this.#topology!);
   }
 

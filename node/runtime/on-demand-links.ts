@@ -11,6 +11,7 @@ import { reached } from "../../core/reached.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import type { Transport } from "../../replication/transport.js";
 import type { PeerNetwork } from "./platform.js";
+import { pause } from "../../core/async/pause.js";
 
 const IDLE_MS = 60_000;
 /** How long messages wait for their link to open. */
@@ -19,6 +20,10 @@ const OPEN_MS = 1_000;
 const HELD_MAX = 1_024;
 /** How often broken links are dialed again, and idle ones closed. */
 const TICK_MS = 1_000;
+/** How long `dial` waits, and how much longer for each handshake. */
+const DIAL_MS = 2_000;
+const HANDSHAKE_MS = 20;
+const DIAL_POLL_MS = 100;
 
 export interface LinkedPeer {
   /** If false, the link stays open. */
@@ -54,6 +59,8 @@ export class OnDemandLinks implements Transport {
   readonly #idleMs: number;
   /** Empty in a full mesh. */
   readonly #links = new Map<NodeId, Link>();
+  /** The number of calls of `dial` that are waiting. */
+  #dialing = 0;
   #stopTimer: (() => void) | undefined;
 
   constructor(options: OnDemandLinksOptions) {
@@ -105,6 +112,28 @@ export class OnDemandLinks implements Transport {
 
   waitingBytes(to: NodeId): number {
     return this.#network.waitingBytes(to);
+  }
+
+  /**
+   * Opens the links to these nodes, whatever gossip says. Resolves when all are open, or after a few seconds. `isLinked` then rests on
+   * the network, as it must before a node is declared lost (R33, R41).
+   */
+  async dial(nodes: readonly NodeId[]): Promise<void> {
+    const { clock } = this.#options;
+    const isClosed = (nodeId: NodeId): boolean =>
+      this.#links.get(nodeId)?.peer.isOnDemand === true && !this.#network.isLinked(nodeId);
+    const endMs = clock.monotonicMs() + DIAL_MS + nodes.length * HANDSHAKE_MS;
+    for (const nodeId of nodes.filter(isClosed)) {
+      const link = this.#links.get(nodeId)!;
+      if (link.state === "idle") this.#open(nodeId, link);
+    }
+    this.#dialing++;
+    for (;;) {
+      for (const nodeId of nodes) this.heard(nodeId);
+      if (!nodes.some(isClosed) || clock.monotonicMs() >= endMs) break;
+      await pause(clock, DIAL_POLL_MS);
+    }
+    this.#dialing--;
   }
 
   /** Call it for every message that arrives. */
@@ -169,7 +198,7 @@ export class OnDemandLinks implements Transport {
         if (!isOnDemand || (link.unusedMs += TICK_MS) < this.#idleMs) continue;
         reached("an idle link is closed");
         this.#network.disconnect(nodeId);
-      } else if (isLive) {
+      } else if (isLive || this.#dialing > 0) {
         // Also dial a neighbor, because its topology may not say yet that it is one.
         this.#network.connect(nodeId);
       } else if (isOnDemand) {

@@ -34,6 +34,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "counts what a node sends in simulated clusters of 10, 100 and 500 nodes, and lets a zone fail",
     command: () => ["node", ...HEAP_FLAGS, "--max-old-space-size=8192", "dist/test/simulator/scale/main.js"],
   },
+  large: {
+    summary: "counts the links of 24 real nodes and what they send, and kills one under load",
+    command: tests("long/large-cluster.test.ts"),
+  },
   fuzz: {
     summary: "feeds every parser of untrusted bytes with inputs that a coverage-guided fuzzer makes",
     command: () => ["node", "dist/test/fuzz/main.js"],

@@ -16,6 +16,24 @@ const byTopology = caughtBy("topology");
 const byBootstrap = caughtBy("bootstrap");
 
 export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
+  byTopology(
+    "S19",
+    "an idle link is never opened",
+    patch(
+      "node/runtime/on-demand-links.ts",
+      'if (link.state === "idle" && link.peer.isLive) this.#open(to, link);',
+    ),
+  ),
+  byTopology(
+    "S19",
+    "hints are kept for members that send no digests",
+    patch(NODE, "partition !== SYSTEM_PARTITION || this.#isNeighbor(peer)", "true"),
+  ),
+  byTopology(
+    "S19",
+    "a patch of the topology leaves out its removed rows",
+    patch("ring/topology-patch.ts", "length: is.length", "length: Math.max(was.length, is.length)"),
+  ),
   byUpgrade(
     "S27",
     "a node joins although its build lacks the cluster version",

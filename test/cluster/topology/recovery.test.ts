@@ -29,6 +29,7 @@ test("in a recovery from quorum loss, the highest epoch that a node reports cove
     newUuid: () => "unused",
     transport,
     isDead: () => true,
+    dial: async () => undefined,
     log: () => undefined,
   });
   recovery.receive("n1", encodeRecoveryMessage({ kind: "ask", id: "attempt" }));

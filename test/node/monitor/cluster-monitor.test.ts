@@ -66,6 +66,7 @@ async function start() {
         ),
       hasLostMajority: () => world.hasLostMajority,
       reliesOnVoters: () => world.relying.has(self),
+      dial: async () => undefined,
       isStarting: () => false,
       clockOffsets: () => new Map(),
       own: {
@@ -255,11 +256,11 @@ it("an ordinary node of a large cluster polls nobody, and shows what a voter of 
   expect((await at("c").history({ afterMs: 0, perNode: false })).points).toHaveLength(1);
 });
 
-it("an ordinary node of a large cluster polls all members itself if the voter that it asks is frozen", async () => {
+it("an ordinary node of a large cluster polls all members itself if the voters that it asks are frozen", async () => {
   const { at, pass, world } = await start();
   world.relying.add("c");
-  world.frozen.add("a");
+  world.frozen.add("a").add("b");
   const response = at("c").nodes();
-  await pass(6);
-  expect((await response).nodes.map(({ reachable }) => reachable)).toEqual([false, true, true]);
+  await pass(10);
+  expect((await response).nodes.map(({ reachable }) => reachable)).toEqual([false, false, true]);
 });

@@ -3,6 +3,7 @@ import { neighborsOf } from "../../../ring/neighbors.js";
 import { tableRequest } from "../../support/tables.js";
 import type { SimulatedNode } from "../node.js";
 import { LargeCluster } from "./large-cluster.js";
+import { partitionsOf } from "../../../ring/topology.js";
 
 describe("a cluster that is too large to link every node to every other (S19)", () => {
   let cluster: LargeCluster;
@@ -56,5 +57,30 @@ describe("a cluster that is too large to link every node to every other (S19)", 
     expect(extra()).toBeGreaterThan(0);
     await pass(70_000);
     expect(extra()).toBe(0);
+  });
+
+  it("has a voter of the system group remember every node's store, to notice an older copy of it (R16)", () => {
+    const { stores } = cluster.voters[0]!;
+    expect(cluster.ordinary.filter(({ storeId }) => stores.report(storeId).yours === undefined)).toEqual([]);
+  });
+
+  it("refuses to remove a node by force, or declare it lost, if only its gossip has failed (R33, R41)", async () => {
+    const muted = cluster.ordinary.find(({ nodeId }) => partitionsOf(cluster.newest, nodeId).length > 0)!;
+    const [one, other] = cluster.ordinary
+      .filter((node) => node !== muted && !neighbors(muted).has(node.nodeId))
+      .map(({ services }) => services);
+    cluster.gossipNetwork.muted.add(muted.name);
+    const seemsDead = () =>
+      [one!, other!].every(({ topology }) => !topology.context().isReachable(muted.nodeId));
+    await cluster.step(cluster.until("gossip declares it dead", seemsDead));
+    const removal = one!.admin.commit(
+      { change: "removeDead", node: muted.name },
+      { basedOn: cluster.newest.epoch },
+    );
+    const isAlive = { kind: "refused", reason: expect.stringContaining("is alive") };
+    expect(await cluster.step(Promise.all([removal, other!.recovery.plan([muted.name])]))).toMatchObject([
+      isAlive,
+      isAlive,
+    ]);
   });
 });

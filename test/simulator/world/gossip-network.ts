@@ -20,6 +20,9 @@ export class SimulatedGossipNetwork {
   /** By host. Includes the sockets of processes that have exited. */
   readonly #bound = new Map<string, Bound>();
 
+  /** The nodes whose gossip is lost in both directions, while their links work. */
+  readonly muted = new Set<string>();
+
   constructor(world: World, network: Network) {
     this.#world = world;
     this.#network = network;
@@ -67,6 +70,7 @@ export class SimulatedGossipNetwork {
 
   #carry(from: Bound, to: Bound, bytes: Uint8Array | undefined, deliver: () => void): void {
     if (from.clock.stopped || this.#network.isCutOneWay(from.name, to.name)) return;
+    if (this.muted.has(from.name) || this.muted.has(to.name)) return;
     this.#network.tapOther?.(from.name, "gossip", bytes?.length ?? 0);
     this.#world.after(nextBetween(this.#random, ...this.#network.faults.delayMs), () =>
       to.clock.deliver(deliver),
