@@ -7,7 +7,7 @@ import type { DrainOptions } from "./drain.js";
 import { durationOption } from "../duration.js";
 import { examplesText } from "../examples.js";
 import type * as handlers from "./handlers.js";
-import { addInspectCommands, withOutputOption } from "../inspect/commands.js";
+import { addInspectCommands, groupingOption, withOutputOption } from "../inspect/commands.js";
 import type { InspectOptions } from "../inspect/options.js";
 import type { ChangeOptions } from "./member-change.js";
 import type { SplitOptions } from "./split.js";
@@ -108,9 +108,9 @@ function addUpgradeCommands(program: Command, context: CommandContext): void {
     .description("check and finish a rolling upgrade")
     .addHelpText("after", examplesText(["covey upgrade status", "covey upgrade finish --yes"]));
   const add = adderOf(upgrade, context);
-  withOutputOption(add("status", "show which release each node runs, and what to do next", [])).action(
-    (options: InspectOptions) => run(({ showUpgrade }) => showUpgrade(options, context)),
-  );
+  withOutputOption(add("status", "show which release each node runs, and what to do next", []))
+    .addOption(groupingOption())
+    .action((options: InspectOptions) => run(({ showUpgrade }) => showUpgrade(options, context)));
   add("finish", "raise the cluster version once all nodes run the new release; this cannot be undone", [])
     .option("--yes", "finish without asking")
     .action((options: InspectOptions) => run(({ finishUpgrade }) => finishUpgrade(options, context)));

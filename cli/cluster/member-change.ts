@@ -1,4 +1,5 @@
 /** The commands that change the topology: each shows a plan, commits it, and waits until the last partition has moved. */
+import { groupNodes, nameGroup } from "../../node/admin/api/node-groups.js";
 import { AdminError } from "../admin/admin-client.js";
 import { FailoverClient } from "../admin/failover-client.js";
 import type { RouteInput, RouteOutput } from "../../node/admin/api/routes.js";
@@ -85,18 +86,22 @@ async function commitPlan(
 
 function describePlan(plan: RouteOutput<"plan">, members: TopologyView["members"]): string {
   const { summary, partitions, bytes, moves, warnings } = plan;
-  const nameOf = (nodeId: string): string =>
-    members.find((member) => member.nodeId === nodeId)?.name ?? nodeId;
   const lines = summary.map((line) => `${line}\n`);
   lines.push(`${counted(partitions, "partition")} to move, ${formatBytes(bytes)} to copy\n`);
-  const copies = new Map<string, { count: number; bytes: number }>();
-  for (const { to, bytes } of moves) {
-    if (to === undefined) continue;
-    const sum = copies.get(to) ?? { count: 0, bytes: 0 };
-    copies.set(to, { count: sum.count + 1, bytes: sum.bytes + bytes });
+  const receivers = [...new Set(moves.flatMap(({ to }) => to ?? []))].map(
+    (nodeId) =>
+      members.find((member) => member.nodeId === nodeId) ?? {
+        nodeId,
+        name: nodeId,
+        machine: nodeId,
+        zone: "unknown",
+      },
+  );
+  for (const group of groupNodes(receivers, () => "")) {
+    const copies = moves.filter(({ to }) => group.nodes.some(({ nodeId }) => nodeId === to));
+    const size = formatBytes(copies.reduce((sum, copy) => sum + copy.bytes, 0));
+    lines.push(`  to ${nameGroup(group)}: ${counted(copies.length, "replica")}, ${size}\n`);
   }
-  for (const [to, { count, bytes }] of copies)
-    lines.push(`  to ${nameOf(to)}: ${counted(count, "replica")}, ${formatBytes(bytes)}\n`);
   const dropped = moves.filter(({ to }) => to === undefined).length;
   if (dropped > 0) lines.push(`  ${counted(dropped, "replica")} to delete\n`);
   return lines.join("") + describeWarnings(warnings.map((warning) => `After this change: ${warning}`));

@@ -1,4 +1,5 @@
 /** `covey upgrade status` shows how far an upgrade is, and `covey upgrade finish` makes it permanent (docs/upgrades.md). */
+import { groupNodes, nameGroup } from "../../node/admin/api/node-groups.js";
 import { describeRange } from "../../core/version.js";
 import { upgradeOf } from "../../node/admin/api/summary.js";
 import type { FailoverClient } from "../admin/failover-client.js";
@@ -16,9 +17,14 @@ export async function showUpgrade(options: InspectOptions, { print }: CommandCon
     }));
     return print(jsonOf({ clusterVersion, ...upgrade, nodes: releases }));
   }
-  const rows = nodes.map(({ name, details }) =>
-    details ? [name, details.version, describeRange(details.clusterVersions)] : [name, "unreachable", ""],
-  );
+  const groups = groupNodes(nodes, ({ details }) => details?.version ?? "unreachable", options.by);
+  const rows = groups.map((group) => {
+    const { details } = group.nodes[0]!;
+    const name = nameGroup(group);
+    return details
+      ? [name, details.version, describeRange(details.clusterVersions)]
+      : [name, "unreachable", ""];
+  });
   print(`${table([["NODE", "RELEASE", "SUPPORTS"], ...rows])}\n${escapeControls(upgrade.sentence)}\n`);
 }
 

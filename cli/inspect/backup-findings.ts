@@ -1,4 +1,5 @@
 /** What `covey status` and `covey doctor` say about backups. The limits are those of the alerts in deploy/chart/monitoring. */
+import { isLarge, nameFew } from "../../node/admin/api/node-groups.js";
 import { formatTime } from "../../core/format-time.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { counted, formatBytes, formatDuration } from "../format.js";
@@ -41,13 +42,12 @@ export function backupTroubles(status: BackupStatus): Trouble[] {
   const cutOff = nodes.filter(({ storeProblem }) => storeProblem !== "");
   const troubles: Trouble[] = [];
   if (cutOff.length > 0) {
-    const names = cutOff.map(({ name }) => name).join(", ");
-    troubles.push(
-      problem(
-        `${names} cannot use the object store: ${cutOff[0]!.storeProblem}.`,
-        runbook("BackupStoreUnusable"),
-      ),
-    );
+    const names = cutOff.map(({ name }) => name);
+    const message = `${nameFew(names)} cannot use the object store: ${cutOff[0]!.storeProblem}.`;
+    troubles.push({
+      ...problem(message, runbook("BackupStoreUnusable")),
+      ...(isLarge(names) && { nodes: names }),
+    });
   }
   if (lagSeconds > LAG_SECONDS_MAX)
     troubles.push(

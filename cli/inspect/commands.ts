@@ -10,6 +10,13 @@ export function withOutputOption(command: Command): Command {
   );
 }
 
+export function groupingOption(): Option {
+  return new Option(
+    "--by <row>",
+    "group the nodes, with problems first; a large cluster is grouped by zone",
+  ).choices(["zone", "machine", "node"]);
+}
+
 export function addInspectCommands(
   add: (usage: string, description: string, examples: readonly string[]) => Command,
   context: CommandContext,
@@ -22,13 +29,18 @@ export function addInspectCommands(
 
   command("status", "show the members of the cluster, its partitions and the moves in progress", [
     "covey status",
+    "covey status --by machine",
     "covey status --output json",
-  ]).action((options: InspectOptions) => run(({ showStatus }) => showStatus(options, context)));
+  ])
+    .addOption(groupingOption())
+    .action((options: InspectOptions) => run(({ showStatus }) => showStatus(options, context)));
 
   command("top", "show requests, latency, nodes, and the busiest tables and keys, live", [
     "covey top",
     "covey top --output json",
-  ]).action((options: InspectOptions) => run(({ top }) => top(options, context)));
+  ])
+    .addOption(groupingOption())
+    .action((options: InspectOptions) => run(({ top }) => top(options, context)));
 
   command("ring", "show which nodes hold each partition, or where one key lives", [
     "covey ring",

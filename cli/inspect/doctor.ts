@@ -1,11 +1,13 @@
 /** `covey doctor` checks the cluster, and can write a file for a bug report. */
 import { writeFile } from "node:fs/promises";
+import { isLarge } from "../../node/admin/api/node-groups.js";
 import { VERSION } from "../../core/version.js";
 import type { AdminClient } from "../admin/admin-client.js";
 import { CommandError, type CommandContext } from "../command-context.js";
 import { counted, escapeControls } from "../format.js";
 import { findingsOf, type Finding } from "./findings.js";
 import { clientOf, jsonOf, type InspectOptions } from "./options.js";
+import { shorten } from "./trouble.js";
 
 const LABELS = { ok: "ok", warning: "WARNING", problem: "PROBLEM" };
 const LABEL_WIDTH = 9;
@@ -29,7 +31,8 @@ export async function doctor(
           advice: "Start the other nodes, and check --seeds and --expect.",
         },
       ];
-  print(options.output === "json" ? jsonOf(findings) : findings.map(describe).join(""));
+  const shown = cluster && isLarge(cluster.nodes.nodes) ? shorten(findings) : findings;
+  print(options.output === "json" ? jsonOf(findings) : shown.map(describe).join(""));
 
   if (options.bundle !== undefined) {
     const [metrics, past] = await Promise.all([node.call("metrics"), cluster && pastOf(node)]);

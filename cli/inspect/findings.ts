@@ -1,4 +1,5 @@
 /** The checks of `covey doctor`. Where an alert in deploy/chart/monitoring checks the same, the limit is the same. */
+import { isLarge, nameGroups } from "../../node/admin/api/node-groups.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { healthOf, upgradeOf } from "../../node/admin/api/summary.js";
 import { toleratedLosses } from "../../core/fault-tolerance.js";
@@ -255,9 +256,7 @@ function forNodes<Node extends ClusterNode>(
   trouble: (names: string) => Trouble,
 ): Trouble[] {
   const found = nodes.filter(matches);
-  return found.length === 0 ? [] : [trouble(namesOf(found))];
-}
-
-function namesOf(nodes: readonly ClusterNode[]): string {
-  return nodes.map(({ name }) => name).join(", ");
+  if (found.length === 0) return [];
+  const names = found.map(({ name }) => name);
+  return [isLarge(nodes) ? { ...trouble(nameGroups(found)), nodes: names } : trouble(names.join(", "))];
 }

@@ -1,4 +1,5 @@
 /** What the commands in this folder have in common. */
+import type { Grouping } from "../../node/admin/api/node-groups.js";
 import { FailoverClient } from "../admin/failover-client.js";
 import { Connection, type ConnectionOptions } from "../connection.js";
 import { escapeLines } from "../format.js";
@@ -6,6 +7,8 @@ import { escapeLines } from "../format.js";
 export interface InspectOptions extends ConnectionOptions {
   readonly admin: string;
   readonly output: "table" | "json";
+  /** Only for the commands that list nodes. */
+  readonly by?: Grouping;
 }
 
 export function clientOf(options: InspectOptions): FailoverClient {

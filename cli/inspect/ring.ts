@@ -4,6 +4,10 @@ import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { CommandError, type CommandContext } from "../command-context.js";
 import { counted, escapeControls, formatToken, table } from "../format.js";
 import { clientOf, jsonOf, type InspectOptions } from "./options.js";
+import { named } from "./status.js";
+
+/** A longer table ends with a summary, because nobody would find its notes. */
+const SKIMMED_ROWS_MAX = 256;
 
 export async function ring(
   { table, key }: { readonly table: string | undefined; readonly key: string | undefined },
@@ -17,7 +21,7 @@ export async function ring(
         Promise.all([node.call("topology"), node.call("partitions")]),
       )),
     );
-    return print(isJson ? jsonOf(partitions) : describeRing(partitions));
+    return print(isJson ? jsonOf(partitions) : describeRing(partitions) + summarizeNotes(partitions));
   }
   if (key === undefined)
     throw new CommandError(`name a partition key after the table, as in "covey ring ${table} KEY"`);
@@ -64,6 +68,18 @@ function describeRing(partitions: ReturnType<typeof partitionsOf>): string {
   );
   const hasNotes = rows.some((row) => row.at(-1) !== "");
   return table([["PARTITION", "FIRST TOKEN", "LEADER", "REPLICAS", hasNotes ? "NOTES" : ""], ...rows]);
+}
+
+function summarizeNotes(partitions: ReturnType<typeof partitionsOf>): string {
+  if (partitions.length <= SKIMMED_ROWS_MAX) return "";
+  const lines = Object.entries({
+    "NO MAJORITY": partitions.filter(({ hasMajority }) => !hasMajority),
+    "a replica lacks writes": partitions.filter(({ behind }) => behind.length > 0),
+    moving: partitions.filter(({ movingTo }) => movingTo !== undefined),
+  }).flatMap(([note, found]) =>
+    found.length === 0 ? [] : `${note}: ${named(found.map(({ partition }) => partition))}\n`,
+  );
+  return lines.length === 0 ? "" : `\n${lines.join("")}`;
 }
 
 function describeLocation({ key, token, partition, replicas, leader }: RouteOutput<"locate">): string {

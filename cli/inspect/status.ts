@@ -1,10 +1,12 @@
 /** `covey status` shows one node's view of the members, partitions, moves and backups. */
+import { groupNodes, isLarge, type Grouping } from "../../node/admin/api/node-groups.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { describeSplit, upgradeOf } from "../../node/admin/api/summary.js";
 import { counted, escapeControls, formatBytes, formatDuration, table } from "../format.js";
 import { backupTroubles, summarizeBackups, type BackupStatus } from "./backup-findings.js";
 import { clientOf, jsonOf, type InspectOptions } from "./options.js";
 import { splitAdvice, withSplitReason } from "./splits.js";
+import { shorten } from "./trouble.js";
 import type { CommandContext } from "../command-context.js";
 
 type TopologyView = RouteOutput<"topology">;
@@ -26,7 +28,7 @@ export async function showStatus(options: InspectOptions, { print }: CommandCont
   print(
     options.output === "json"
       ? jsonOf({ ...overview, backups })
-      : describe(overview) + describeBackups(backups),
+      : describe(overview, options.by) + describeBackups(backups),
   );
 }
 
@@ -63,21 +65,39 @@ export function overviewOf(
   };
 }
 
-export function describe(overview: Overview): string {
+type Member = Overview["members"][number];
+
+export function describe(overview: Overview, by?: Grouping): string {
   const { clusterId, clusterVersion, epoch, partitions, members, upgrade } = overview;
+  return [
+    `cluster ${clusterId}, version ${clusterVersion}, epoch ${epoch}: ${counted(partitions, "partition")} with ${describeReplicas(overview)}\n\n`,
+    describeMembers(members, by),
+    `\n${describeChanges(overview)}\n`,
+    describeWaiting(overview.waiting),
+    upgrade.stage === "none" ? "" : `${escapeControls(upgrade.sentence)}\n`,
+    describeWarnings(overview.warnings),
+    describeLoss(overview.lostMajority),
+  ].join("");
+}
+
+function describeMembers(members: readonly Member[], by: Grouping | undefined): string {
   const hasMachines = members.some(({ name, machine }) => machine !== name);
-  const rows = members.map(
-    ({ name, machine, zone, state, health, draining, partitions, release = "", votes }) => [
+  const rows = groupNodes(members, conditionOf, by).map(({ name, machine, zone, nodes }) => {
+    const distinct = (cellOf: (member: Member) => string | undefined): string =>
+      [...new Set(nodes.flatMap((member) => cellOf(member) ?? []))].join(", ");
+    const voters = nodes.filter(({ votes }) => votes).length;
+    const votes = nodes.length === 1 ? "voter" : counted(voters, "voter");
+    return [
       name,
       ...(hasMachines ? [machine] : []),
       zone,
-      draining && health === "alive" ? "draining" : health,
-      state,
-      String(partitions),
-      release,
-      votes ? "voter" : "",
-    ],
-  );
+      distinct(({ health, draining }) => (draining && health === "alive" ? "draining" : health)),
+      distinct(({ state }) => state),
+      String(nodes.reduce((sum, { partitions }) => sum + partitions, 0)),
+      distinct(({ release }) => release),
+      voters === 0 ? "" : votes,
+    ];
+  });
   const head = [
     "NODE",
     ...(hasMachines ? ["MACHINE"] : []),
@@ -88,20 +108,23 @@ export function describe(overview: Overview): string {
     "RELEASE",
     "SYSTEM GROUP",
   ];
-  return [
-    `cluster ${clusterId}, version ${clusterVersion}, epoch ${epoch}: ${counted(partitions, "partition")} with ${describeReplicas(overview)}\n\n`,
-    table([head, ...rows]),
-    `\n${describeChanges(overview)}\n`,
-    describeWaiting(overview.waiting),
-    upgrade.stage === "none" ? "" : `${escapeControls(upgrade.sentence)}\n`,
-    describeWarnings(overview.warnings),
-    describeLoss(overview.lostMajority),
-  ].join("");
+  const hint = rows.length < members.length ? `\n${members.length} nodes; --by node lists them all\n` : "";
+  return table([head, ...rows]) + hint;
+}
+
+function conditionOf({ health, release, draining, state }: Member): string {
+  if (health !== "alive") return health;
+  if (release === undefined) return "unreachable";
+  if (draining) return "draining";
+  return state === "active" ? "up" : state;
 }
 
 /** Returns nothing for a cluster that has never made a backup. */
 export function describeBackups(backups: BackupStatus): string {
-  const troubles = backupTroubles(backups).map(({ message }) => escapeControls(message));
+  const all = backupTroubles(backups);
+  const troubles = (isLarge(backups.nodes) ? shorten(all) : all).map(({ message }) =>
+    escapeControls(message),
+  );
   if (backups.store?.isUsed !== true && troubles.length === 0) return "";
   return `${summarizeBackups(backups)}\n${describeWarnings(troubles)}`;
 }
@@ -134,7 +157,7 @@ function describeWaiting(waiting: TopologyView["waiting"]): string {
 }
 
 /** Returns, for example, "3 partitions (0, 4, 7)". */
-function named(partitions: readonly number[]): string {
+export function named(partitions: readonly number[]): string {
   const list = partitions.slice(0, NAMED_MAX).join(", ") + (partitions.length > NAMED_MAX ? ", …" : "");
   return `${counted(partitions.length, "partition")} (${list})`;
 }

@@ -1,6 +1,7 @@
 /** The text of `covey top`. */
+import type { Grouping } from "../../node/admin/api/node-groups.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
-import { conditionOf, type Health } from "../../node/admin/api/summary.js";
+import { conditionOf, nodeRowsOf, type Health, type NodeRow } from "../../node/admin/api/summary.js";
 import { formatBytes, formatPercent, table, escapeControls } from "../format.js";
 
 export interface Snapshot extends RouteOutput<"nodes"> {
@@ -16,7 +17,11 @@ const KEY_LENGTH_MAX = 60;
 const HEAD_ROWS = 2;
 
 /** Returns at most `rowsMax` lines, if the headers fit. The longest lists are shortened first. */
-export function topLines({ health, total, nodes, hot }: Snapshot, rowsMax = Infinity): string[] {
+export function topLines(
+  { health, total, nodes, hot }: Snapshot,
+  rowsMax = Infinity,
+  by?: Grouping,
+): string[] {
   const summary = [
     escapeControls(health.sentence),
     [
@@ -33,7 +38,7 @@ export function topLines({ health, total, nodes, hot }: Snapshot, rowsMax = Infi
     [
       ["NODE", "ZONE", "STATE", "REQ/S", "ERR/S", "P99", "CPU", "MEMORY", "DISK", "LEADS"],
       // Unhealthy nodes come first, so that they are never cut off.
-      ...nodes
+      ...nodeRowsOf(nodes, by)
         .toSorted((a, b) => Number(conditionOf(a) === "up") - Number(conditionOf(b) === "up"))
         .map(nodeRow),
     ],
@@ -52,8 +57,8 @@ export function topLines({ health, total, nodes, hot }: Snapshot, rowsMax = Infi
   return [...summary, ...lines];
 }
 
-function nodeRow(node: Snapshot["nodes"][number]): string[] {
-  const { name, zone, load, details, replicas } = node;
+function nodeRow(node: NodeRow): string[] {
+  const { label, zone, load, details, replicas } = node;
   const stats =
     load === undefined || details === undefined
       ? Array<string>(7).fill("-")
@@ -66,7 +71,7 @@ function nodeRow(node: Snapshot["nodes"][number]): string[] {
           formatPercent(load.diskBytesUsed / details.diskBytes),
           `${details.leaders}/${replicas}`,
         ];
-  return [name, zone, conditionOf(node), ...stats];
+  return [label, zone, conditionOf(node), ...stats];
 }
 
 function tableRow(hot: Snapshot["hot"]["tables"][number]): string[] {

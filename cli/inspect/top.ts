@@ -15,12 +15,12 @@ export async function top(options: InspectOptions, { clock, print }: CommandCont
   const cluster = clientOf(options);
   let snapshot = await cluster.ask((node) => snapshotOf(node));
   if (options.output === "json") return print(jsonOf(snapshot));
-  if (!process.stdout.isTTY) return print(`${topLines(snapshot).join("\n")}\n`);
+  if (!process.stdout.isTTY) return print(`${topLines(snapshot, Infinity, options.by).join("\n")}\n`);
 
   await cluster.discoverMembers();
   let footer = "";
   const screen = new FullScreen((rows) => [
-    ...topLines(snapshot, rows - 2),
+    ...topLines(snapshot, rows - 2, options.by),
     "",
     footer || "Press q to quit.",
   ]);

@@ -1,10 +1,17 @@
 /** What a check of `covey doctor` reports. */
+import { divide } from "../../node/admin/api/node-groups.js";
+
+const LEVELS = ["problem", "warning", "ok"];
+const ALIKE_MAX = 3;
+
 export interface Trouble {
   /** A problem needs action now. A warning is a risk that may be acceptable. */
   readonly level: "ok" | "warning" | "problem";
   readonly message: string;
   /** What to do. Absent if all is well, or if the message says it. */
-  readonly advice?: string;
+  readonly advice?: string | undefined;
+  /** In a large cluster: the names of the nodes that the message sums up. */
+  readonly nodes?: readonly string[];
 }
 
 export function problem(message: string, advice: string): Trouble {
@@ -13,6 +20,19 @@ export function problem(message: string, advice: string): Trouble {
 
 export function warning(message: string, advice: string): Trouble {
   return { level: "warning", message, advice };
+}
+
+/** For a large cluster: puts problems first, and keeps only a few of those with the same advice, which the last one gives. */
+export function shorten<One extends Trouble>(troubles: readonly One[]): One[] {
+  const sorted = troubles.toSorted((a, b) => LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level));
+  return divide(sorted, ({ level, message, advice = message }) => level + advice).flatMap((alike) => {
+    if (alike.length <= ALIKE_MAX + 1) return alike;
+    const message = `And ${alike.length - ALIKE_MAX} more like these, which --output json lists.`;
+    return [
+      ...alike.slice(0, ALIKE_MAX).map((one) => ({ ...one, advice: undefined })),
+      { ...alike[0]!, message },
+    ];
+  });
 }
 
 export function runbook(alert: string): string {

@@ -1,4 +1,5 @@
 /** What the console and the commands both derive from the routes under `/cluster`. */
+import { groupNodes, isLarge, type Grouping, type NodeGroup } from "./node-groups.js";
 import type { RouteOutput } from "./routes.js";
 
 type ClusterNode = RouteOutput<"nodes">["nodes"][number];
@@ -21,6 +22,54 @@ export function conditionOf({ state, reachable, draining, details, membership }:
   if (draining) return "draining";
   if (details?.waitingFor !== "") return "not ready";
   return membership === "active" ? "up" : membership;
+}
+
+/** A group that reads like one node. Fields that `nodeRowsOf` does not combine, such as `nodeId`, are those of its first node. */
+export type NodeRow = ClusterNode & NodeGroup<ClusterNode>;
+
+/** Groups the nodes. Counts are sums, but latency, CPU, disk and uptime are the worst in the group, so that no outlier hides. */
+export function nodeRowsOf(nodes: readonly ClusterNode[], by?: Grouping): NodeRow[] {
+  return groupNodes(nodes, (node) => conditionOf(node) + (node.details?.diskProblem ?? ""), by).map(
+    (group) => {
+      const row = {
+        ...group.nodes[0]!,
+        ...group,
+        replicas: sum(group.nodes.map(({ replicas }) => replicas)),
+      };
+      if (!row.load || !row.details) return row;
+      const stats = group.nodes.flatMap(({ load, details }) =>
+        load && details ? { ...load, ...details } : [],
+      );
+      const all = <Field extends keyof (typeof stats)[number]>(field: Field) =>
+        stats.map((one) => one[field]);
+      const fullest = stats.reduce((a, b) =>
+        b.diskBytesUsed / b.diskBytes > a.diskBytesUsed / a.diskBytes ? b : a,
+      );
+      const latencies = all("p99Ms").filter((ms) => ms !== undefined);
+      const load = {
+        ...row.load,
+        requestsPerSecond: sum(all("requestsPerSecond")),
+        errorsPerSecond: sum(all("errorsPerSecond")),
+        memoryBytes: sum(all("memoryBytes")),
+        p99Ms: latencies.length === 0 ? undefined : Math.max(...latencies),
+        cpu: Math.max(...all("cpu")),
+        diskBytesUsed: fullest.diskBytesUsed,
+      };
+      const details = {
+        ...row.details,
+        leaders: sum(all("leaders")),
+        diskBytes: fullest.diskBytes,
+        uptimeMs: Math.min(...all("uptimeMs")),
+        version: [...new Set(all("version"))].join(", "),
+        waitingFor: new Set(all("waitingFor")).size === 1 ? row.details.waitingFor : "for several reasons",
+      };
+      return { ...row, load, details };
+    },
+  );
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
 }
 
 /** Sums up the responses of `/cluster/nodes` and `/topology` in one sentence. */
@@ -108,7 +157,17 @@ function clause(
   what: string,
 ): string[] {
   const found = nodes.filter(matches);
-  return found.length === 0 ? [] : [`${subjectOf(found)} ${found.length === 1 ? "is" : "are"} ${what}`];
+  if (found.length === 0) return [];
+  return [`${subjectOf(found)}${placeOf(found, nodes)} ${found.length === 1 ? "is" : "are"} ${what}`];
+}
+
+/** Returns " on m1" or " in zone a" if that says where in a large cluster the unnamed nodes are. */
+function placeOf(found: readonly ClusterNode[], nodes: readonly ClusterNode[]): string {
+  if (found.length <= NAMED_MAX || !isLarge(nodes)) return "";
+  const { machine, zone } = found[0]!;
+  if (found.every((node) => node.machine === machine)) return ` on ${machine}`;
+  const isInZone = (node: ClusterNode): boolean => node.zone === zone;
+  return found.every(isInZone) && !nodes.every(isInZone) ? ` in zone ${zone}` : "";
 }
 
 /** Appends the points of a response to those of earlier responses, and drops those older than an hour. */
