@@ -1,5 +1,6 @@
 /** How nodes look on every page. */
 import { Badge, Box, Group, Text } from "@mantine/core";
+import { isLarge } from "../../node/admin/api/node-groups.js";
 import { conditionOf } from "../../node/admin/api/summary.js";
 import type { ClusterNode } from "../api/cluster.js";
 
@@ -20,8 +21,15 @@ const CONDITION_COLORS: Readonly<Record<ReturnType<typeof conditionOf>, string>>
   left: "gray",
 };
 
-/** `index` is the node's position in `/cluster/nodes`. */
-export function nodeColor(index: number): string {
+/** Returns the colors by node id. Nobody can tell hundreds apart, so in a large cluster each zone has one. */
+export function nodeColors(nodes: readonly ClusterNode[]): Map<string, string> {
+  const zones = [...new Set(nodes.map(({ zone }) => zone))].sort();
+  return new Map(
+    nodes.map(({ nodeId, zone }, index) => [nodeId, colorAt(isLarge(nodes) ? zones.indexOf(zone) : index)]),
+  );
+}
+
+function colorAt(index: number): string {
   return NODE_COLORS[index] ?? `hsl(${(index * GOLDEN_ANGLE) % 360} 55% 55%)`;
 }
 
@@ -37,12 +45,11 @@ export function NodeName({
   readonly nodes: readonly ClusterNode[];
   readonly nodeId: string;
 }) {
-  const index = nodes.findIndex((node) => node.nodeId === nodeId);
   return (
     <Group gap={8} wrap="nowrap" miw={0}>
-      <Swatch color={index < 0 ? "gray" : nodeColor(index)} />
+      <Swatch color={nodeColors(nodes).get(nodeId) ?? "gray"} />
       <Text fw={600} truncate maw={220}>
-        {nodes[index]?.name ?? nodeId}
+        {nodes.find((node) => node.nodeId === nodeId)?.name ?? nodeId}
       </Text>
     </Group>
   );

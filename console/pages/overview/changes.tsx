@@ -1,6 +1,7 @@
 /** Draining a node, and changing the topology. A topology change shows its plan, and commits exactly that plan. */
 import { Alert, Group, Stack, Text } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { isLarge } from "../../../node/admin/api/node-groups.js";
 import type { RouteInput, RouteOutput } from "../../../node/admin/api/routes.js";
 import { useClients } from "../../api/clients.js";
 import type { ClusterNode } from "../../api/cluster.js";
@@ -9,6 +10,9 @@ import { ConfirmDialog } from "../../components/confirm-dialog.js";
 import { counted, formatBytes } from "../../components/format.js";
 import { NodeName } from "../../components/nodes.js";
 import { Loaded } from "../../components/states.js";
+
+/** Keeps the warnings and the buttons in sight below a long plan. */
+const SCROLLING = { mah: 320, tabIndex: 0, style: { overflowY: "auto" } } as const;
 
 export interface Change {
   readonly title: string;
@@ -139,7 +143,7 @@ function Plan({
   });
   return (
     <>
-      <Stack gap={6} p="sm" bdrs="md" bg="var(--covey-page)">
+      <Stack gap={6} p="sm" bdrs="md" bg="var(--covey-page)" {...(isLarge(rows) && SCROLLING)}>
         <Text fw={600}>
           {counted(plan.partitions, "partition")} to move, {formatBytes(plan.bytes)} to copy
         </Text>

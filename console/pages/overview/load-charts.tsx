@@ -5,7 +5,7 @@ import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { useAddress } from "../../api/address.js";
 import { usePoints, type Cluster } from "../../api/cluster.js";
 import { formatCompact, formatLatency, formatTime } from "../../components/format.js";
-import { nodeColor, Swatch } from "../../components/nodes.js";
+import { nodeColors, Swatch } from "../../components/nodes.js";
 import { Panel } from "../../components/page.js";
 import { Loaded } from "../../components/states.js";
 import { TimeChart, type Series } from "./time-chart.js";
@@ -27,6 +27,8 @@ interface Chart {
 }
 
 const LEGEND_ENTRIES_MAX = 8;
+/** A larger cluster keeps no history by node. */
+export const CHARTED_NODES_MAX = 100;
 
 const CHARTS: readonly Chart[] = [
   {
@@ -74,9 +76,10 @@ export function ChartSwitch() {
 }
 
 export function LoadCharts({ cluster }: { readonly cluster: Cluster }) {
-  const perNode = useAddress().parameters.charts === "nodes";
+  const perNode = useAddress().parameters.charts === "nodes" && cluster.nodes.length <= CHARTED_NODES_MAX;
   const history = usePoints("history", { perNode });
   const { atMs, total, nodes } = cluster;
+  const colors = nodeColors(nodes);
   const now = { atMs, total, nodes: nodes.flatMap(({ name, load }) => (load ? { ...load, name } : [])) };
   return (
     <Loaded query={history} height={250}>
@@ -84,9 +87,9 @@ export function LoadCharts({ cluster }: { readonly cluster: Cluster }) {
         const points = [...past.filter((point) => point.atMs < atMs), now];
         const seriesOf = ({ lines }: Chart): Series[] =>
           perNode
-            ? nodes.map(({ name }, index) => ({
+            ? nodes.map(({ name, nodeId }) => ({
                 label: name,
-                color: nodeColor(index),
+                color: colors.get(nodeId)!,
                 values: points.map(
                   (point) => point.nodes?.find((node) => node.name === name)?.[lines[0].field] ?? null,
                 ),

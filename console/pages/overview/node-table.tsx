@@ -2,10 +2,13 @@
 import { ActionIcon, Button, Menu, Table, Text, VisuallyHidden } from "@mantine/core";
 import { KebabHorizontalIcon } from "@primer/octicons-react";
 import { useState } from "react";
+import { isLarge } from "../../../node/admin/api/node-groups.js";
+import type { NodeRow } from "../../../node/admin/api/summary.js";
 import type { Cluster, ClusterNode } from "../../api/cluster.js";
 import { formatBytes, formatCompact, formatDuration, formatLatency } from "../../components/format.js";
-import { Condition, NodeName } from "../../components/nodes.js";
-import { Panel, Scrollable } from "../../components/page.js";
+import { NodeList, RowName } from "../../components/node-list.js";
+import { Condition } from "../../components/nodes.js";
+import { Panel } from "../../components/page.js";
 import { ShareBar } from "../../components/share-bar.js";
 import { ChangeDialog, changesFor, type Change } from "./changes.js";
 
@@ -28,6 +31,9 @@ export function NodeTable({ cluster: { nodes } }: { readonly cluster: Cluster })
   return (
     <Panel
       title="Nodes"
+      description={
+        isLarge(nodes) && "Problems come first. A group shows its worst p99, CPU, disk and uptime."
+      }
       pb={6}
       actions={
         <Button variant="default" size="xs" onClick={rebalance}>
@@ -35,46 +41,42 @@ export function NodeTable({ cluster: { nodes } }: { readonly cluster: Cluster })
         </Button>
       }
     >
-      <Scrollable label="Table of nodes">
-        <Table style={{ whiteSpace: "nowrap" }}>
-          <Table.Thead>
-            <Table.Tr>
-              {["Node", "State", "Zone"].map((title) => (
-                <Table.Th key={title}>{title}</Table.Th>
-              ))}
-              {Object.keys(STATS).map((title) => (
-                <Table.Th key={title} ta="right">
-                  {title}
-                </Table.Th>
-              ))}
-              <Table.Th pl="md">CPU</Table.Th>
-              {["Disk", "Release", "Uptime"].map((title) => (
-                <Table.Th key={title}>{title}</Table.Th>
-              ))}
-              <Table.Th w={1}>
-                <VisuallyHidden>Actions</VisuallyHidden>
-              </Table.Th>
-            </Table.Tr>
-          </Table.Thead>
-          <Table.Tbody>
-            {nodes.map((node) => (
-              <NodeRow key={node.nodeId} nodes={nodes} node={node} onChange={setChange} />
+      <NodeList
+        nodes={nodes}
+        head={
+          <>
+            {["Node", "State", "Zone"].map((title) => (
+              <Table.Th key={title}>{title}</Table.Th>
             ))}
-          </Table.Tbody>
-        </Table>
-      </Scrollable>
+            {Object.keys(STATS).map((title) => (
+              <Table.Th key={title} ta="right">
+                {title}
+              </Table.Th>
+            ))}
+            <Table.Th pl="md">CPU</Table.Th>
+            {["Disk", "Release", "Uptime"].map((title) => (
+              <Table.Th key={title}>{title}</Table.Th>
+            ))}
+            <Table.Th w={1}>
+              <VisuallyHidden>Actions</VisuallyHidden>
+            </Table.Th>
+          </>
+        }
+      >
+        {(row) => <Row key={row.nodeId} nodes={nodes} node={row} onChange={setChange} />}
+      </NodeList>
       {change && <ChangeDialog change={change} nodes={nodes} onClose={() => setChange(undefined)} />}
     </Panel>
   );
 }
 
-function NodeRow({
+function Row({
   nodes,
   node,
   onChange,
 }: {
   readonly nodes: readonly ClusterNode[];
-  readonly node: ClusterNode;
+  readonly node: NodeRow;
   readonly onChange: (change: Change) => void;
 }) {
   const { details, load } = node;
@@ -84,7 +86,7 @@ function NodeRow({
   return (
     <Table.Tr>
       <Table.Td>
-        <NodeName nodes={nodes} nodeId={node.nodeId} />
+        <RowName nodes={nodes} row={node} />
         {nodes.some(({ name, machine }) => machine !== name) && (
           <Text size="xs" c="dimmed">
             on {node.machine}
@@ -110,24 +112,31 @@ function NodeRow({
       <Table.Td>{details?.version ?? "–"}</Table.Td>
       <Table.Td>{details ? formatDuration(details.uptimeMs) : "–"}</Table.Td>
       <Table.Td>
-        <Menu position="bottom-end">
-          <Menu.Target>
-            <ActionIcon variant="subtle" color="gray" display="flex" aria-label={`Actions for ${node.name}`}>
-              <KebabHorizontalIcon />
-            </ActionIcon>
-          </Menu.Target>
-          <Menu.Dropdown>
-            {changesFor(node).map((change) => (
-              <Menu.Item
-                key={change.action}
-                color={change.isDestructive ? "red" : undefined}
-                onClick={() => onChange(change)}
+        {node.nodes.length === 1 && (
+          <Menu position="bottom-end">
+            <Menu.Target>
+              <ActionIcon
+                variant="subtle"
+                color="gray"
+                display="flex"
+                aria-label={`Actions for ${node.name}`}
               >
-                {change.action}…
-              </Menu.Item>
-            ))}
-          </Menu.Dropdown>
-        </Menu>
+                <KebabHorizontalIcon />
+              </ActionIcon>
+            </Menu.Target>
+            <Menu.Dropdown>
+              {changesFor(node).map((change) => (
+                <Menu.Item
+                  key={change.action}
+                  color={change.isDestructive ? "red" : undefined}
+                  onClick={() => onChange(change)}
+                >
+                  {change.action}…
+                </Menu.Item>
+              ))}
+            </Menu.Dropdown>
+          </Menu>
+        )}
       </Table.Td>
     </Table.Tr>
   );

@@ -1,6 +1,7 @@
 /** The cluster at a glance: health, load, nodes, tables and events. */
 import { Alert, Box, Card, Grid, Group, Text, ThemeIcon } from "@mantine/core";
 import { AlertIcon, CheckIcon, VersionsIcon, XIcon } from "@primer/octicons-react";
+import { isLarge } from "../../../node/admin/api/node-groups.js";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { healthOf, upgradeOf } from "../../../node/admin/api/summary.js";
 import { useAdmin } from "../../api/clients.js";
@@ -11,7 +12,7 @@ import { Fact, Page } from "../../components/page.js";
 import { LiveLoadOffer, NoTables, useIsLoadingSamples } from "../../components/samples.js";
 import { Loaded } from "../../components/states.js";
 import { Events } from "./events.js";
-import { ChartSwitch, LoadCharts } from "./load-charts.js";
+import { CHARTED_NODES_MAX, ChartSwitch, LoadCharts } from "./load-charts.js";
 import { NodeTable } from "./node-table.js";
 import { TableList } from "./tables.js";
 
@@ -25,7 +26,8 @@ export default function OverviewPage() {
   const cluster = useCluster();
   const tables = useAdmin("tables", undefined, SLOW);
   const isEmpty = useIsLoadingSamples() || tables.data?.tables.length === 0;
-  const hasSeveralNodes = (cluster.data?.nodes.length ?? 0) > 1;
+  const nodeCount = cluster.data?.nodes.length ?? 0;
+  const hasSeveralNodes = nodeCount > 1;
   return (
     <Page
       title="Overview"
@@ -33,7 +35,7 @@ export default function OverviewPage() {
       actions={
         <>
           <LiveLoadOffer />
-          {hasSeveralNodes && <ChartSwitch />}
+          {hasSeveralNodes && nodeCount <= CHARTED_NODES_MAX && <ChartSwitch />}
         </>
       }
     >
@@ -58,7 +60,7 @@ export default function OverviewPage() {
                 </Grid.Col>
               )}
               <Grid.Col span={{ base: 12, md: isEmpty ? 12 : 6 }}>
-                <Events />
+                <Events isGrouped={isLarge(cluster.nodes)} />
               </Grid.Col>
             </Grid>
           </>

@@ -1,20 +1,22 @@
 /** Which node holds and leads which partition, and where a key lives. */
 import { Alert, Card, Grid, Group, Stack, Table, Text } from "@mantine/core";
 import { AlertIcon } from "@primer/octicons-react";
-import { useMemo, useState, type CSSProperties } from "react";
+import { memo, useMemo, useState, type CSSProperties } from "react";
+import { isLarge } from "../../../node/admin/api/node-groups.js";
 import { healthOf } from "../../../node/admin/api/summary.js";
 import { useAddress } from "../../api/address.js";
 import { useAdmin } from "../../api/clients.js";
 import { LIVE, useCluster, type Cluster, type ClusterNode } from "../../api/cluster.js";
 import { Moves } from "../../components/moves.js";
-import { Condition, NodeName } from "../../components/nodes.js";
-import { Page, Panel, Scrollable } from "../../components/page.js";
+import { NodeList, RowName } from "../../components/node-list.js";
+import { Condition } from "../../components/nodes.js";
+import { Page, Panel } from "../../components/page.js";
 import { Split } from "../../components/split.js";
 import { Loaded } from "../../components/states.js";
 import { FollowKey } from "./follow-key.js";
 import { PartitionPanel } from "./partition-panel.js";
 import { MARKS, partitionsOf, type Partition } from "./partitions.js";
-import { DOWN_COLOR, RingPicture, ROLE_STYLES } from "./ring-picture.js";
+import { downStyleOf, RingPicture, ROLE_STYLES } from "./ring-picture.js";
 
 export default function RingPage() {
   return (
@@ -29,6 +31,9 @@ export default function RingPage() {
   );
 }
 
+/** Pointing at the ring must not group the nodes again. */
+const StableHoldings = memo(Holdings);
+
 function Ring({ cluster }: { readonly cluster: Cluster }) {
   const { nodes, topology } = cluster;
   const { parameters, setParameters } = useAddress();
@@ -38,8 +43,10 @@ function Ring({ cluster }: { readonly cluster: Cluster }) {
   const partitions = useMemo(() => partitionsOf(topology, live), [topology, live]);
   const [pointed, setPointed] = useState<number>();
   const selected = Number(parameters.partition);
+  // In a large cluster, a slice without a majority is too thin to find.
+  const lost = isLarge(nodes) ? topology.lostMajority.partitions[0] : undefined;
   // During a split, a key's partition can be newer than the topology.
-  const current = [pointed, selected, located.data?.partition].find(
+  const current = [pointed, selected, located.data?.partition, lost].find(
     (id) => id !== undefined && id in partitions,
   );
   const { level, sentence } = healthOf(cluster, topology);
@@ -63,14 +70,14 @@ function Ring({ cluster }: { readonly cluster: Cluster }) {
               onPoint={setPointed}
               onSelect={(partition) => setParameters({ partition: String(partition) }, { replace: true })}
             />
-            <Legend partitions={partitions} />
+            <Legend nodes={nodes} partitions={partitions} />
           </Card>
         </Grid.Col>
         <Grid.Col span={{ base: 12, md: 4.5 }}>
           <Stack>
             <FollowKey located={located} />
             <PartitionPanel nodes={nodes} partitions={partitions} id={current} />
-            <Holdings nodes={nodes} partitions={partitions} />
+            <StableHoldings nodes={nodes} partitions={partitions} />
           </Stack>
         </Grid.Col>
       </Grid>
@@ -78,10 +85,16 @@ function Ring({ cluster }: { readonly cluster: Cluster }) {
   );
 }
 
-function Legend({ partitions }: { readonly partitions: readonly Partition[] }) {
+function Legend({
+  nodes,
+  partitions,
+}: {
+  readonly nodes: readonly ClusterNode[];
+  readonly partitions: readonly Partition[];
+}) {
   const entries: [string, CSSProperties][] = [
     ...Object.entries(ROLE_STYLES),
-    ["node down", { ...ROLE_STYLES.follower, color: DOWN_COLOR }],
+    ["node down", { ...ROLE_STYLES.follower, ...downStyleOf(nodes) }],
     ...Object.entries(MARKS).flatMap(([name, { label, color }]): [string, CSSProperties][] => {
       const count = partitions.filter(({ mark }) => mark === name).length;
       return count === 0
@@ -113,36 +126,42 @@ function Holdings({
   readonly partitions: readonly Partition[];
 }) {
   const leaders = partitions.flatMap(({ replicas }) => replicas.filter(({ role }) => role === "leader"));
+  const leads = new Map<string, number>();
+  for (const { nodeId } of leaders) leads.set(nodeId, (leads.get(nodeId) ?? 0) + 1);
   return (
     <Panel title="Nodes" pb={6}>
-      <Scrollable label="Table of nodes">
-        <Table>
-          <Table.Thead>
-            <Table.Tr>
-              <Table.Th>Node</Table.Th>
-              <Table.Th>State</Table.Th>
-              <Table.Th ta="right">Replicas</Table.Th>
-              <Table.Th ta="right">Leads</Table.Th>
-            </Table.Tr>
-          </Table.Thead>
-          <Table.Tbody>
-            {nodes.map((node) => (
-              <Table.Tr key={node.nodeId}>
-                <Table.Td>
-                  <NodeName nodes={nodes} nodeId={node.nodeId} />
-                </Table.Td>
-                <Table.Td>
-                  <Condition node={node} />
-                </Table.Td>
-                <Table.Td ta="right">{node.replicas}</Table.Td>
-                <Table.Td ta="right">
-                  {leaders.filter(({ nodeId }) => nodeId === node.nodeId).length}
-                </Table.Td>
-              </Table.Tr>
-            ))}
-          </Table.Tbody>
-        </Table>
-      </Scrollable>
+      <NodeList
+        nodes={nodes}
+        head={
+          <>
+            <Table.Th>Node</Table.Th>
+            <Table.Th>State</Table.Th>
+            <Table.Th ta="right">Replicas</Table.Th>
+            <Table.Th ta="right">Leads</Table.Th>
+          </>
+        }
+      >
+        {(row) => (
+          <Table.Tr key={row.nodeId}>
+            <Table.Td>
+              <RowName nodes={nodes} row={row} />
+              {isLarge(nodes) && (
+                <Text size="xs" c="dimmed" style={{ whiteSpace: "normal" }}>
+                  {row.label !== row.name && `on ${row.machine} `}
+                  {nodes.some(({ zone }) => zone !== row.zone) && `in ${row.zone}`}
+                </Text>
+              )}
+            </Table.Td>
+            <Table.Td>
+              <Condition node={row} />
+            </Table.Td>
+            <Table.Td ta="right">{row.replicas}</Table.Td>
+            <Table.Td ta="right">
+              {row.nodes.reduce((sum, { nodeId }) => sum + (leads.get(nodeId) ?? 0), 0)}
+            </Table.Td>
+          </Table.Tr>
+        )}
+      </NodeList>
     </Panel>
   );
 }

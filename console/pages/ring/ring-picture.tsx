@@ -1,12 +1,13 @@
 /**
  * The ring. Each partition is a slice, and each node a track that is filled where it holds a replica. In a cluster with
- * too many nodes for that, a slice shows only its own replicas.
+ * too many nodes for that, a slice shows only its own replicas. A large cluster sorts them by zone, so that zones form tracks.
  */
 import { useMemo, type CSSProperties, type KeyboardEvent, type MouseEvent } from "react";
+import { isLarge } from "../../../node/admin/api/node-groups.js";
 import { TOKEN_COUNT } from "../../../core/token.js";
 import type { ClusterNode } from "../../api/cluster.js";
 import { counted, formatToken } from "../../components/format.js";
-import { nodeColor } from "../../components/nodes.js";
+import { nodeColors } from "../../components/nodes.js";
 import { cellPath, clockwise, indexAt, middleOf, pointAt, turnAt } from "./geometry.js";
 import { MARKS, type Partition, type Replica } from "./partitions.js";
 
@@ -31,7 +32,14 @@ export const ROLE_STYLES: Readonly<Record<Replica["role"], CSSProperties>> = {
   follower: { fill: "currentColor", fillOpacity: 0.3 },
   incoming: { fill: "none", stroke: "currentColor", strokeDasharray: "3 2" },
 };
-export const DOWN_COLOR = "#8a96a2";
+const DOWN_COLOR = "#8a96a2";
+
+/** Among the thin slices of a large cluster, nobody would find a gray one. */
+export function downStyleOf(nodes: readonly ClusterNode[]): CSSProperties {
+  return isLarge(nodes)
+    ? { color: "#c92a2a", fillOpacity: 1, stroke: "currentColor" }
+    : { color: DOWN_COLOR };
+}
 
 interface Props {
   readonly nodes: readonly ClusterNode[];
@@ -134,7 +142,7 @@ export function RingPicture({ nodes, partitions, current, token, onPoint, onSele
   );
 }
 
-/** Returns one path for each node and role and for each mark, so that a thousand partitions need few elements. */
+/** Returns one path for each color and role and for each mark, so that a thousand partitions need few elements. */
 function layersOf(nodes: readonly ClusterNode[], partitions: readonly Partition[]) {
   const hasNodeTracks = nodes.length <= NODE_TRACKS_MAX;
   const tracks = hasNodeTracks
@@ -142,6 +150,8 @@ function layersOf(nodes: readonly ClusterNode[], partitions: readonly Partition[
     : Math.max(...partitions.map(({ replicas }) => replicas.length));
   const width = Math.min(TRACK_MAX, (OUTER - INNER_MIN) / tracks);
   const indexes = new Map(nodes.map(({ nodeId }, index) => [nodeId, index]));
+  const colors = nodeColors(nodes);
+  const zoneOf = ({ nodeId }: Replica): string => nodes[indexes.get(nodeId) ?? -1]?.zone ?? "";
   const layers = new Map<string, { name: string; style: CSSProperties; path: string }>();
   const add = (name: string, style: CSSProperties, path: string): void => {
     layers.set(name, { name, style, path: (layers.get(name)?.path ?? "") + path });
@@ -151,13 +161,20 @@ function layersOf(nodes: readonly ClusterNode[], partitions: readonly Partition[
     const cell = (track: number): string =>
       cellPath(partition, OUTER - (track + 1) * width + 2.5, OUTER - track * width);
     const empty = new Set(Array.from({ length: tracks }, (_, track) => track));
-    replicas.forEach(({ nodeId, role }, position) => {
+    const sorted = isLarge(nodes)
+      ? replicas.toSorted(
+          (a, b) =>
+            Number(a.role === "incoming") - Number(b.role === "incoming") ||
+            zoneOf(a).localeCompare(zoneOf(b)),
+        )
+      : replicas;
+    sorted.forEach(({ nodeId, role }, position) => {
       const index = indexes.get(nodeId);
       if (index === undefined) return;
       const track = hasNodeTracks ? index : position;
-      const color = nodes[index]!.reachable ? nodeColor(index) : DOWN_COLOR;
+      const style = nodes[index]!.reachable ? { color: colors.get(nodeId) } : downStyleOf(nodes);
       empty.delete(track);
-      add(`${nodeId} ${role}`, { ...ROLE_STYLES[role], color }, cell(track));
+      add(`${style.color} ${role}`, { ...ROLE_STYLES[role], ...style }, cell(track));
     });
     for (const track of empty) add("empty", { fill: DOWN_COLOR, fillOpacity: 0.06 }, cell(track));
     if (mark) add(mark, { fill: MARKS[mark].color }, cellPath(partition, OUTER + 6, OUTER + 12));
