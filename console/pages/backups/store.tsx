@@ -1,6 +1,7 @@
 /** The state of the object store. */
 import { Alert, Badge, Card, Code, Group, Text } from "@mantine/core";
 import { AlertIcon } from "@primer/octicons-react";
+import { nameFew } from "../../../node/admin/api/node-groups.js";
 import { formatBytes, formatCount, formatDate, formatDuration } from "../../components/format.js";
 import { Fact } from "../../components/page.js";
 import type { BackupStatus } from "./queries.js";
@@ -46,7 +47,7 @@ export function StoreProblems({ status }: { readonly status: BackupStatus }) {
     <Alert color="red" icon={<AlertIcon />} title="The object store cannot be used">
       {problems.map((problem) => (
         <Text key={problem} style={{ overflowWrap: "anywhere" }}>
-          {nodes.flatMap(({ name, storeProblem }) => (storeProblem === problem ? name : [])).join(", ")}:{" "}
+          {nameFew(nodes.flatMap(({ name, storeProblem }) => (storeProblem === problem ? name : [])))}:{" "}
           {problem}
         </Text>
       ))}

@@ -2,6 +2,7 @@
 import { Alert, Anchor, Card, SimpleGrid, Table, Text } from "@mantine/core";
 import { FlameIcon } from "@primer/octicons-react";
 import type { ReactNode } from "react";
+import { nameFew } from "../../../node/admin/api/node-groups.js";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { addressOf } from "../../api/address.js";
 import { useAdmin } from "../../api/clients.js";
@@ -36,7 +37,7 @@ export default function HotSpotsPage() {
           <>
             {hot.unreachable.length > 0 && (
               <Alert color="yellow" py="xs">
-                These figures leave out {hot.unreachable.join(", ")}, which did not respond.
+                These figures leave out {nameFew(hot.unreachable)}, which did not respond.
               </Alert>
             )}
             <Loaded query={heat}>
