@@ -6,6 +6,8 @@ import type { NodeId } from "../../core/ids.js";
 import type { RouteOutput } from "../admin/api/routes.js";
 
 const EVENTS_MAX = 200;
+/** A large cluster keeps more, so that the events of a zone that fails and returns do not push out all others. */
+const EVENTS_PER_NODE = 4;
 /** An event that is further in the future than this was dated by a clock that has since been set back. */
 const AHEAD_MS_MAX = 10_000;
 
@@ -69,11 +71,11 @@ export class EventLog {
       ]),
     );
     this.#view = { ...view, nodes };
-    const changes = changesBetween(before, this.#view).filter(isNews).slice(-EVENTS_MAX);
+    const changes = changesBetween(before, this.#view).filter(isNews).slice(-this.#eventsMax);
     if (changes.length === 0) return;
     const firstMs = Math.max(atMs, this.#events.at(-1)!.atMs + 1);
     const added = changes.map((one, i) => ({ atMs: firstMs + i, ...one }));
-    this.#events = [...this.#events, ...added].slice(-EVENTS_MAX);
+    this.#events = [...this.#events, ...added].slice(-this.#eventsMax);
   }
 
   /** Puts another node's events from before this node's start ahead of its own. */
@@ -82,7 +84,11 @@ export class EventLog {
     // The other node may have seen this start already.
     const last = earlier.findLast(({ subject }) => subject === this.#start.subject);
     const others = earlier.filter((event) => event !== last || event.kind !== "nodeUp");
-    this.#events = [...others, ...this.#events].slice(-EVENTS_MAX);
+    this.#events = [...others, ...this.#events].slice(-this.#eventsMax);
+  }
+
+  get #eventsMax(): number {
+    return Math.max(EVENTS_MAX, EVENTS_PER_NODE * this.#view.nodes.size);
   }
 }
 

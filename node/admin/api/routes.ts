@@ -110,7 +110,8 @@ export const ADMIN_ROUTES = {
     method: "POST",
     path: "/cluster/events",
     permission: "covey:Read",
-    description: "Returns the latest 200 events, such as a node's death or a new table.",
+    description:
+      "Returns the latest 200 events, such as a node's death or a new table. A large cluster keeps four per node.",
     input: cluster.newerInput,
     output: cluster.events,
     audit: "nothing",

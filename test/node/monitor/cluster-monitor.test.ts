@@ -8,6 +8,7 @@ import { initialTopology } from "../../../ring/topology.js";
 import { nodeDetails } from "../../support/node-details.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
+import { EventLog } from "../../../node/monitor/event-log.js";
 
 const NAMES = ["a", "b", "c"];
 
@@ -263,4 +264,15 @@ it("an ordinary node of a large cluster polls all members itself if the voters t
   const response = at("c").nodes();
   await pass(10);
   expect((await response).nodes.map(({ reachable }) => reachable)).toEqual([false, false, true]);
+});
+
+it("the event log keeps its earlier events when hundreds of nodes die together", () => {
+  const names = Array.from({ length: 300 }, (_, i) => `n${i}`);
+  const viewOf = (state: Member["state"]) => ({
+    nodes: new Map(names.map((name) => [name, { name, state, draining: false, diskProblem: "" }])),
+    ...{ isMoving: false, hasLostMajority: false, tables: new Map() },
+  });
+  const log = new EventLog(1, "n0", viewOf("alive"));
+  log.observe(2, viewOf("dead"), () => true);
+  expect(log.events).toHaveLength(1 + names.length);
 });
