@@ -164,6 +164,8 @@ export class Splits {
     if (outcome.kind === "refused") throw new Error(`step of a split refused: ${outcome.reason}`);
     const { epoch, partitionCount } = outcome.topology;
     if (isTaken) log({ epoch, partitionCount, step: change.kind }, "step of a split taken");
+    // The reason was about the old topology. The next poll finds the new one.
+    this.#waitingFor = "";
     await take(outcome.topology);
   }
 

@@ -11,11 +11,11 @@ const HOUR_MS = 3_600_000;
 const started = changed(topologyOf(["a", "b", "c"], { partitionCount: 2 }), { kind: "startSplit" });
 const opened = changed(started, { kind: "openSplits", openTo: 4 });
 
-/** Takes one step, and another after `laterMs`. Every node reports the same. Resolves to the topology afterwards. */
+/** Takes one step, and another after `laterMs`. Every node reports the same. Resolves to the topology and the reason afterwards. */
 async function afterTwoSteps(
   topology: Topology,
   { report, sealed, laterMs }: { report?: Partial<SplitReport>; sealed?: number; laterMs: number },
-): Promise<Topology> {
+): Promise<Topology & { waitingFor: string }> {
   const clock = new ManualClock();
   const errors: unknown[] = [];
   const split = {
@@ -48,7 +48,7 @@ async function afterTwoSteps(
   await new Promise(setImmediate);
   splits.stop();
   expect(errors).toEqual([]);
-  return topology;
+  return { ...topology, waitingFor: splits.waitingFor };
 }
 
 describe("the node that coordinates partition splitting", () => {
@@ -66,6 +66,14 @@ describe("the node that coordinates partition splitting", () => {
       laterMs: 2 * HOUR_MS,
     });
     expect(after.split).toMatchObject({ isCanceled: false });
+  });
+
+  it("does not say that it waits for a partition whose seal it has recorded", async () => {
+    expect((await afterTwoSteps(opened, { laterMs: 0 })).waitingFor).toContain("partition 0");
+    expect(await afterTwoSteps(opened, { sealed: 0, laterMs: 0 })).toMatchObject({
+      partitionCount: 3,
+      waitingFor: "",
+    });
   });
 
   it("records a partition as split although a forced recovery lost that fact, if the next partition has already split", async () => {
