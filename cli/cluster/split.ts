@@ -76,6 +76,7 @@ async function follow(
       );
     return isAtRest(topology);
   };
+  context.print('Ctrl-C does not stop the split; "covey split --cancel" does\n');
   const after = await untilEnded(cluster, hasEnded, timeout, context);
   const joining = after.members.some(({ state }) => state === "joining");
   const rebalance = joining ? ['Nothing has moved, because a node is joining. Run "covey rebalance".'] : [];

@@ -65,6 +65,12 @@ it("covey split keeps waiting if a node still reports the topology from before t
   expect(output).toMatch(/the cluster has 8 partitions\ndone\n$/);
 });
 
+it("says that an interruption does not stop the split", async () => {
+  nodes.routes.set("/topology/split/start", () => ({ epoch: 8 }));
+  await expect(run({ yes: true, timeout: 50 })).rejects.toMatchObject({ exitCode: EXIT_TIMEOUT });
+  expect(output).toContain('Ctrl-C does not stop the split; "covey split --cancel" does\n');
+});
+
 it("covey split keeps waiting while data is rebalanced after the partitions have split", async () => {
   nodes.routes.set("/topology/split/start", () => {
     void nodes.set("a", { ...topology(20, 8), isMoving: true });
