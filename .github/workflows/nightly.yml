@@ -34,6 +34,7 @@ jobs:
             backup,
             handoff,
             growth,
+            members,
             cores,
             upgrade,
             disks,
@@ -48,7 +49,8 @@ jobs:
       NAME: ${{ matrix.name }}
     steps:
       - uses: actions/checkout@v6
-        with: { persist-credentials: false }
+        # `growth` builds release 0.1.0 from the history.
+        with: { persist-credentials: false, fetch-depth: 0 }
       - uses: ./.github/actions/setup
       - run: sudo env "PATH=$PATH" .ci/install
       - if: matrix.name == 'terraform'

@@ -96,6 +96,11 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     command: endToEnd("faults/handoff.test.ts"),
   },
   growth: {
+    summary:
+      "upgrades a cluster of release 0.1.0 with 1 GB, splits it twice and adds nodes, with kills (git)",
+    command: tests("long/growth"),
+  },
+  members: {
     summary: "adds, removes and replaces nodes, also under full load",
     command: endToEnd("topology/bootstrap.test.ts", "topology/growth.test.ts", "topology/changes.test.ts"),
   },

@@ -123,6 +123,7 @@ interface StreamResponses {
   };
   readonly ShardIterator: string;
   readonly Records: readonly {
+    readonly eventID: string;
     readonly dynamodb: { Keys: Item; NewImage?: Item; OldImage?: Item; SequenceNumber: string };
   }[];
   readonly NextShardIterator?: string;
@@ -155,6 +156,28 @@ async function checkStream(record: LoadRecord, client: Client, items: readonly I
       iterator = page.NextShardIterator;
     }
   }
+  return checkChain(chain, record, items);
+}
+
+/** Checks that a webhook got every change at least once, and those of each item in order. */
+export async function checkWebhook(
+  record: LoadRecord,
+  client: Client,
+  bodies: readonly string[],
+): Promise<string> {
+  const chain = new StreamChain();
+  const records = bodies.flatMap((body) => (JSON.parse(body) as StreamResponses).Records);
+  // Events name no shard, so each item counts as one. A repeated event keeps its first place.
+  const last = new Map<string, string>();
+  for (const one of new Map(records.map(({ eventID, dynamodb }) => [eventID, seen(dynamodb)])).values()) {
+    chain.read(one.key, { after: last.get(one.key), records: [one] });
+    last.set(one.key, one.sequenceNumber);
+  }
+  const summary = checkChain(chain, record, await scan(client, { consistent: true }));
+  return `at the webhook, ${summary}; ${records.length - chain.count} came again`;
+}
+
+function checkChain(chain: StreamChain, record: LoadRecord, items: readonly Item[]): string {
   chain.check({
     items: new Map(items.map((item) => [item["id"]!.S!, textOfItem(item)])),
     writes: record.values,

@@ -57,12 +57,16 @@ export async function windowOf(
 }
 
 /** Turns on point-in-time recovery, and resolves to the earliest restorable second once there is one. */
-export async function enableRecovery(db: DynamoDB, TableName: string): Promise<number> {
+export async function enableRecovery(db: DynamoDB, TableName: string, waitMs?: number): Promise<number> {
   await db.updateContinuousBackups({
     TableName,
     PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: true },
   });
-  await until(`${TableName} can be restored`, async () => (await windowOf(db, TableName)) !== undefined);
+  await until(
+    `${TableName} can be restored`,
+    async () => (await windowOf(db, TableName)) !== undefined,
+    waitMs,
+  );
   return (await windowOf(db, TableName))!.from;
 }
 

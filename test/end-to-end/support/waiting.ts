@@ -9,10 +9,14 @@ export const WAIT_MS = 180_000;
 const POLL_MS = 50;
 
 /** Polls until `isSo` returns true. Rejects on timeout, naming `what`, or if `isSo` rejects. */
-export async function until(what: string, isSo: () => boolean | Promise<boolean>): Promise<void> {
-  const deadlineMs = performance.now() + WAIT_MS;
+export async function until(
+  what: string,
+  isSo: () => boolean | Promise<boolean>,
+  waitMs = WAIT_MS,
+): Promise<void> {
+  const deadlineMs = performance.now() + waitMs;
   while (!(await isSo())) {
-    if (performance.now() > deadlineMs) throw new Error(`not so after ${WAIT_MS} ms: ${what}`);
+    if (performance.now() > deadlineMs) throw new Error(`not so after ${waitMs} ms: ${what}`);
     await delay(POLL_MS);
   }
 }

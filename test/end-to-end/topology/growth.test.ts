@@ -4,7 +4,7 @@
  * and replaced, and the cluster shrinks back to 3. Clients do not retry, and avoid a node for a second after it refuses
  * them.
  *
- * `npm run test:long growth` runs a larger version for measurements, with continuous load and more partitions and data.
+ * `npm run test:long members` runs a larger version for measurements, with continuous load and more partitions and data.
  */
 import { rmSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";

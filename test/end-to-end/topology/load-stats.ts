@@ -72,7 +72,7 @@ export class LoadStats {
     const count = (kind: RequestOutcome["kind"]): string =>
       String(ended.filter((one) => one.kind === kind).length);
     const times = [fromMs, ...responded.map(({ atMs }) => atMs), toMs];
-    const gapMsMax = Math.max(...times.slice(1).map((atMs, i) => atMs - times[i]!));
+    const gapMsMax = times.slice(1).reduce((max, atMs, i) => Math.max(max, atMs - times[i]!), 0);
     const errors = (100 * (ended.length - responded.length)) / Math.max(1, ended.length);
     return [
       name,

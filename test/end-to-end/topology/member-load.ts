@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { HttpClient, type Client, type RequestOutcome } from "../../chaos/load/clients.js";
 import { LoadRecord } from "../../chaos/load/record.js";
 import { createTable } from "../../chaos/load/table.js";
-import { judge } from "../../chaos/load/verdict.js";
+import { checkWebhook, judge } from "../../chaos/load/verdict.js";
 import { Workload, type WorkloadOptions } from "../../chaos/load/workload.js";
 import { LoadStats } from "./load-stats.js";
 
@@ -47,6 +47,11 @@ export class MemberLoad {
   async check(): Promise<string> {
     const perNode = this.#endpoints().map((endpoint) => new HttpClient([endpoint], 0));
     return (await judge(this.#record, perNode[0]!, perNode)).join("\n");
+  }
+
+  /** Checks the bodies that a webhook sink on the table has sent, after `stop`. Resolves to a summary. */
+  checkWebhook(bodies: readonly string[]): Promise<string> {
+    return checkWebhook(this.#record, new HttpClient(this.#endpoints(), 0), bodies);
   }
 
   /** Does not retry, so that `stats` has every error. */
