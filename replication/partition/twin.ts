@@ -92,6 +92,8 @@ type Copy = { -readonly [Name in keyof StoredTwin]: StoredTwin[Name] } & {
   /** What is left to copy. Undefined before the first step. */
   left?: Keys[];
   bytes: number;
+  /** Resolves when the store has taken the rows of the last step. */
+  filled?: Promise<void>;
   /** The last index of each record of operations that was written since the node started. */
   readonly recordEnds: LogIndex[];
 };
@@ -208,6 +210,8 @@ export class Twin {
         const step = () => this.#paused(copy, () => this.#copyRows(copy));
         // A lost child serves nobody until it is forked again.
         if (!(await (copy.begin === FORK_AGAIN ? step() : background.step("split", step, signal)))) return;
+        // Wait outside of the pause. On a disk that reads faster than it writes, the rows would pile up in memory.
+        await copy.filled;
       } else if (!copy.isComplete || visibleIndex - copy.operationsTo >= OPERATIONS_LAG_MAX) {
         await this.#copyOperations(copy, visibleIndex, background.pacer("split", signal));
         if (!copy.isComplete) await this.#complete(copy);
@@ -272,7 +276,7 @@ export class Twin {
     return () => {
       copy.bytes += bytes;
       copy.left = left;
-      store.fill(copy.family, rows).catch(fail);
+      copy.filled = store.fill(copy.family, rows).catch(fail);
     };
   }
 

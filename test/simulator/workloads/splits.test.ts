@@ -79,6 +79,18 @@ it("a partition split copies large items in batches of limited size, even right 
   expect(childBytesMax).toBeLessThan(50 * itemBytes);
 });
 
+it("copies no further rows while the disk has not taken the last ones", async () => {
+  for (let i = 0; i < 40; i++) await put(`k${i}`, "x".repeat(10_000));
+  const slow = cluster.nodes.find((node) => node !== cluster.leaderOf(0))!;
+  const copiedBytes = (): number => slow.driver.replicaOf(0)!.twin.progress?.bytes ?? 0;
+  slow.disk.writeMs = 200;
+  await startSplit();
+  await cluster.world.run(cluster.world.nowMs + 60_000, () => copiedBytes() > 0);
+  await cluster.world.run(cluster.world.nowMs + 100);
+  expect(copiedBytes()).toBeGreaterThan(0);
+  expect(copiedBytes()).toBeLessThan(40 * 10_000);
+});
+
 it("a node that missed a partition split does not return a stale item to a client session that may have written since (L18)", async () => {
   const pk = keyIn(1, { options: cluster.options, partitionCount: 2 });
   await put(pk, "old");
