@@ -107,6 +107,8 @@ export class Twin {
   #pause: ApplyPause | undefined;
   #work: Promise<void> | undefined;
   #lacksRoom = false;
+  /** The family of a twin that an entry has deleted, until its space is freed. */
+  #deleted: { readonly family: Family; readonly index: LogIndex } | undefined;
 
   constructor(options: {
     context: NodeContext;
@@ -169,6 +171,7 @@ export class Twin {
     } else {
       this.#copy = undefined;
       batch.push(...emptying(copy.family));
+      this.#deleted = { family: copy.family, index: entry.index };
     }
   }
 
@@ -178,11 +181,16 @@ export class Twin {
     if (copy === undefined || copy.child !== child) return;
     this.#copy = undefined;
     this.#write(emptying(copy.family));
+    freeSpace(this.#context.store, copy.family);
     this.#host.openWaitingChildren();
   }
 
   /** Does whatever is due, in the background. Call it when a change of the range is visible, and about once a second. */
   advance(): void {
+    if (this.#deleted !== undefined && this.#deleted.index <= this.#parent.visibleIndex) {
+      freeSpace(this.#context.store, this.#deleted.family);
+      this.#deleted = undefined;
+    }
     if (this.#work !== undefined || (this.#copy === undefined && this.#parent.range.begin === 0)) return;
     this.#work = this.#run()
       .catch((error: unknown) => this.#parent.readFailed(error))
@@ -402,7 +410,14 @@ export async function readTwin(
     if (!(error instanceof CorruptRecordError)) return undefined;
   }
   await store.write(emptying(family), { sync: "none" });
+  freeSpace(store, family);
   return undefined;
+}
+
+/** Compacts the family of a deleted twin. Nothing else writes to it, so its files would stay, and leave no room for the next. */
+function freeSpace(store: Store, family: Family): void {
+  // The store reports a failed compaction by itself (R15).
+  store.compact(family).catch(() => undefined);
 }
 
 function markOf(copy: TwinRecord & { readonly family: Family }): Mutation {

@@ -1,5 +1,6 @@
 /** Scripted splits of a cluster's only partition. All times are virtual. */
 import { beforeEach, expect, it } from "vitest";
+import { RecordKind } from "../../../core/record-kind.js";
 import type { Session } from "../../../replication/partitions.js";
 import { familyOf, mutationBytes } from "../../../storage/store.js";
 import { tableRequest } from "../../support/tables.js";
@@ -89,6 +90,22 @@ it("copies no further rows while the disk has not taken the last ones", async ()
   await cluster.world.run(cluster.world.nowMs + 100);
   expect(copiedBytes()).toBeGreaterThan(0);
   expect(copiedBytes()).toBeLessThan(40 * 10_000);
+});
+
+it.each<[string, (node: SimulatedNode) => unknown]>([
+  ["a cancel", (node) => node.call(({ services }) => services.admin.cancelSplit())],
+  ["a restart", (node) => (node.crash({ powerCut: false }), node.start())],
+  ["a repair", (node) => node.driver.replicaOf(0)!.changed([])],
+])("frees the space of a twin that %s has deleted", async (_, interrupt) => {
+  await put("k", "v");
+  const [node, full] = cluster.nodes as [SimulatedNode, SimulatedNode];
+  full.lacksRoom = true;
+  await startSplit();
+  const hasTwin = (): boolean => node.disk.rowsOfKind(1, RecordKind.item).length > 0;
+  await cluster.world.run(cluster.world.nowMs + 60_000, hasTwin);
+  interrupt(node);
+  await cluster.world.run(cluster.world.nowMs + 3_000);
+  expect([...node.disk.compacted]).toEqual([familyOf(node.disk, 1)]);
 });
 
 it("a node that missed a partition split does not return a stale item to a client session that may have written since (L18)", async () => {

@@ -56,6 +56,8 @@ export class SimulatedDisk {
   full = false;
   /** Makes only the next sync fail. */
   syncFails = false;
+  /** The families that have been compacted. */
+  readonly compacted = new Set<Family>();
 
   constructor(options: DiskOptions, random: Random, onWritten: OnWritten = () => undefined) {
     this.#options = options;
@@ -125,6 +127,7 @@ export class SimulatedDisk {
         this.onNextWrite = undefined;
         this.#onWritten(this, mutations);
       },
+      compacted: (family) => this.compacted.add(family),
       verify: (family, rows) => this.#verify(family, rows),
     });
   }
@@ -224,6 +227,7 @@ interface StoreHooks {
   /** Delay before a write is applied. If undefined, writes are applied immediately. */
   readonly gather: (() => Promise<void>) | undefined;
   readonly written: (mutations: readonly Mutation[]) => void;
+  readonly compacted: (family: Family) => void;
   /** Throws RocksDB's checksum error if a row is detectably corrupt. */
   readonly verify: (family: Family, rows: readonly Row[]) => void;
 }
@@ -298,7 +302,8 @@ class SimulatedStore implements Store {
     return this.#memory.approximateBytes(family, range);
   }
 
-  compact(): Promise<void> {
+  compact(family: Family): Promise<void> {
+    this.#hooks.compacted(family);
     return this.#hooks.late();
   }
 
