@@ -147,6 +147,15 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
     ),
   ),
   mutant(
+    "L18",
+    "a session that assumes other partitions reads from any replica",
+    patch(
+      "replication/requests/client-requests.ts",
+      "(session.partitionCount ?? foundingCount) !== all.length",
+      "false",
+    ),
+  ),
+  mutant(
     "L19",
     "a seal that an unsafe recovery has lost is not repeated",
     patch(
@@ -154,5 +163,10 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
       'case "sealAgain":\n        return this.#seal(command, context);',
       'case "sealAgain":\n        return UNCHANGED;',
     ),
+  ),
+  mutant(
+    "L20",
+    "a topology lists its seals before the first split",
+    patch("ring/topology-codec.ts", "topology.sealTimes.length > 0 && "),
   ),
 ];

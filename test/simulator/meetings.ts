@@ -65,6 +65,6 @@ function isBackfilling({ tables }: SimulatedNode): boolean {
     .some((table) => derivedDataOf(table).globalIndexes.some(({ state }) => state === "building"));
 }
 
-function hasLocks({ disk }: SimulatedNode, partition: number): boolean {
+export function hasLocks({ disk }: SimulatedNode, partition: number): boolean {
   return disk.rowsOfKind(partition, RecordKind.lock).some(({ value }) => !isTableLock(withoutVersion(value)));
 }

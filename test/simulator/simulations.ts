@@ -85,6 +85,7 @@ const TABLE = {
   splits: simulation("partitions split under one to three other workloads", WORKLOADS, {
     count: [1, 3],
     always: splits,
+    hazards: { unsafeRecovery: 0.25 },
   }),
   move: {
     summary: "every fault at every step of a move; consecutive seeds go through these cases",

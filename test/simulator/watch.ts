@@ -26,6 +26,8 @@ export class Watch implements Observer {
   /** Number of completed transfers. */
   transfers = 0;
   onTransfer: ((node: SimulatedProcess, partition: number) => void) | undefined;
+  /** Called when a twin has become a replica. */
+  onFork: ((node: SimulatedProcess, child: number) => void) | undefined;
 
   constructor(options: {
     readonly world: World;
@@ -48,6 +50,7 @@ export class Watch implements Observer {
         const index = appliedOn(disk, familyOf(disk, child))!;
         options.agreement.forked(node, parentOf(options.partitionCount, child), child, index);
         this.#checkState(node, child);
+        this.onFork?.(node, child);
       },
       onTransfer: (node, disk, partition) => {
         if (partition === SYSTEM_PARTITION) return;

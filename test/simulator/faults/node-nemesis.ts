@@ -45,6 +45,12 @@ export class NodeNemesis extends Nemesis<SimulatedNode> {
     this.#cluster.world.after(WAIT_MS, () => this.#acceptLosses());
   }
 
+  /** Starts an unsafe recovery that the plan does not have. */
+  loseMajority(partition: number, meanwhile: () => Promise<unknown>): void {
+    this.count("unsafeRecovery");
+    this.#begin(this.unsafeRecovery.run(meanwhile, partition));
+  }
+
   async untilIdle(): Promise<void> {
     await Promise.all(this.#procedures);
   }

@@ -24,10 +24,14 @@ export class UnsafeRecovery {
     this.#random = cluster.world.stream("unsafe recovery");
   }
 
-  /** The survivor misses what is written during `meanwhile`. Resolves when the cluster has settled again. */
-  async run(meanwhile: () => Promise<void>): Promise<void> {
+  /**
+   * The survivor misses what is written during `meanwhile`. It is a follower of `target`, if that partition is given. Resolves when
+   * the cluster has settled again.
+   */
+  async run(meanwhile: () => Promise<unknown>, target?: number): Promise<void> {
     const cluster = this.#cluster;
-    const choice = this.#choose();
+    const choices = this.#choices(target);
+    const choice = choices[nextInteger(this.#random, Math.max(1, choices.length))];
     if (choice === undefined) return;
     const { survivor, victims } = choice;
     const cut = (): void => {
@@ -55,15 +59,21 @@ export class UnsafeRecovery {
     await cluster.until("the cluster settles after the recovery", () => cluster.isSettled);
   }
 
-  #choose(): { survivor: SimulatedNode; victims: SimulatedNode[] } | undefined {
+  /** Whether the partition can lose its majority while the system group keeps its own. */
+  canHit(partition: number): boolean {
+    return this.#choices(partition).length > 0;
+  }
+
+  #choices(target: number | undefined): { survivor: SimulatedNode; victims: SimulatedNode[] }[] {
     const { newest, nodes } = this.#cluster;
-    const choices = newest.partitions.flatMap(({ replicas }) => {
+    return newest.partitions.flatMap(({ replicas }, partition) => {
+      if (partition !== (target ?? partition)) return [];
       const holders = nodes.filter(({ nodeId }) => replicas.includes(nodeId));
       return holders
+        .filter((survivor) => target === undefined || survivor !== this.#cluster.leaderOf(target))
         .map((survivor) => ({ survivor, victims: holders.filter((node) => node !== survivor) }))
         .filter(({ victims }) => victims.some(({ nodeId }) => !newest.voters.includes(nodeId)));
     });
-    return choices[nextInteger(this.#random, Math.max(1, choices.length))];
   }
 
   async #recover(lost: readonly string[]): Promise<void> {

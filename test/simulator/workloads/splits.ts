@@ -1,16 +1,22 @@
 /**
  * An operator who doubles the number of partitions, and sometimes cancels that. Nodes crash right after the steps of a split,
- * and lack room for twins. When the faults end, a split can be finished, and each partition then has only its own rows. The other
- * workloads check that their data survives.
+ * and lack room for twins. Seals meet locks, slow feeds, slow disks and unsafe recoveries. When the faults end, a split can be
+ * finished, and each partition then has only its own rows. The other workloads check that their data survives.
  */
 import { nextBetween, type Random } from "../../../core/random.js";
+import { decodeCommand } from "../../../database/commands/write-command.js";
 import { isForeign, SWEPT_ROWS } from "../../../database/replica/own-rows.js";
 import { familyOf } from "../../../storage/store.js";
 import { InvariantViolation } from "../../checkers/violation.js";
+import type { Disturbance } from "../cluster.js";
 import type { Run, Workload, WorkloadKind } from "../workload.js";
+import { SplitClient } from "./split-client.js";
+import { SplitWatch } from "./split-watch.js";
 
 const PARTITIONS_MAX = 8;
 const AMBUSHED_SHARE = 0.04;
+/** Feeds and decisions are up to this late during a split, so that a seal finds outbox rows and locks (L8, L11). */
+const LATE_MS = 80;
 
 export const splits: WorkloadKind = {
   name: "splits",
@@ -19,7 +25,7 @@ export const splits: WorkloadKind = {
   // A split needs every node, and this workload crashes some of them itself.
   adjust: (plan, random) => ({
     ...plan,
-    faults: plan.faults.filter(({ kind }) => kind === "unsafeRecovery" || random.next() < 0.5),
+    faults: plan.faults.filter(({ kind }) => random.next() < (kind === "unsafeRecovery" ? 0.3 : 0.5)),
   }),
   create: (run) => new Splits(run),
 };
@@ -27,14 +33,42 @@ export const splits: WorkloadKind = {
 class Splits implements Workload {
   readonly counts = { "seals amid faults": 0, cancels: 0 };
   readonly #run: Run;
+  readonly #client: SplitClient;
+  readonly #watch: SplitWatch;
+  readonly #probes: Promise<void>[] = [];
+  /** True if the run's unsafe recovery is still to come, at a seal instead of at a planned time (L19). */
+  #mayLoseSeal: boolean;
 
   constructor(run: Run) {
     this.#run = run;
+    this.#client = new SplitClient(run);
+    this.#watch = new SplitWatch(run);
+    this.#mayLoseSeal =
+      run.has("unsafeRecovery") && run.plan.faults.every(({ kind }) => kind !== "unsafeRecovery");
+    run.cluster.disturbances.add(this.#disturbance(run.world.stream("split steps")));
   }
 
-  async setUp(): Promise<void> {}
+  async setUp(): Promise<void> {
+    this.#watch.start();
+    await this.#client.setUp();
+  }
 
   async run(signal: AbortSignal): Promise<void> {
+    const { cluster, world } = this.#run;
+    const done = new AbortController();
+    this.#probeSeals(world.stream("split probes"));
+    await Promise.all([
+      this.#operate(signal).then(() => done.abort()),
+      this.#run.clients({ name: "split client", pauseMs: 150, signal: done.signal }, async (random) => {
+        if (cluster.newest.split !== undefined) await this.#client.write(random);
+      }),
+      this.#run.clients({ name: "split session", pauseMs: 5_000, signal }, (random) =>
+        this.#client.readOwnWrite(random),
+      ),
+    ]);
+  }
+
+  async #operate(signal: AbortSignal): Promise<void> {
     const { cluster, world } = this.#run;
     const foundingCount = cluster.partitionCount;
     this.#ambush(world.stream("split ambushes"));
@@ -47,6 +81,8 @@ class Splits implements Workload {
       if (!isDoubled) await this.#start(world.random);
       return isDoubled;
     });
+    this.#mayLoseSeal = false;
+    await this.#run.nemesis.untilIdle();
   }
 
   /** Checks that the sweeps have left no row of the other half (L16). */
@@ -58,6 +94,9 @@ class Splits implements Workload {
         if (rows.some(({ key }) => isForeign(key, replica.range)))
           throw new InvariantViolation("L16", `partition ${partition} has rows of another on ${node.name}`);
       }
+    this.#watch.checkLogs();
+    await Promise.all(this.#probes);
+    await this.#client.check();
   }
 
   async #start(random: Random): Promise<void> {
@@ -82,6 +121,64 @@ class Splits implements Workload {
     } else if (dice < 0.3) {
       node.lacksRoom = true;
       world.after(nextBetween(random, 0, 2_000), () => (node.lacksRoom = false));
+    }
+  }
+
+  #probeSeals(random: Random): void {
+    const { cluster } = this.#run;
+    let child = cluster.partitionCount;
+    cluster.onTopology.add(() => {
+      for (; child < cluster.partitionCount; child++) {
+        this.#probes.push(this.#client.afterSeal(random, child));
+        this.#run.start(this.#probes.at(-1)!);
+      }
+    });
+  }
+
+  #disturbance(random: Random): Disturbance {
+    const { cluster } = this.#run;
+    const seen = new Set<string>();
+    return (partitions, clock) => ({
+      ...partitions,
+      write: async (partition, bytes, options) => {
+        const command = decodeCommand(bytes);
+        if (command.kind === "split") {
+          const name = `${command.step} ${command.id} ${partition}`;
+          if (seen.size === 0) this.#atFirstBegin();
+          if (!seen.has(name) && command.step === "seal") this.#atSeal(random, partition);
+          seen.add(name);
+        }
+        const isAwaited =
+          command.kind === "feed" || (command.kind === "transaction" && command.step === "decide");
+        if (isAwaited && cluster.newest.split !== undefined)
+          await clock.sleep(nextBetween(random, 0, LATE_MS));
+        const result = await partitions.write(partition, bytes, options);
+        if (command.kind === "feed") this.#watch.fed(command.source, partition, result);
+        return result;
+      },
+    });
+  }
+
+  /** No node has room for its twin at first (L7). */
+  #atFirstBegin(): void {
+    const { cluster, world } = this.#run;
+    for (const node of cluster.nodes) {
+      node.lacksRoom = true;
+      world.after(500, () => (node.lacksRoom = false));
+    }
+  }
+
+  /** Makes a replica miss the seal (L19), or hear of the child before its twin is promoted (L10). */
+  #atSeal(random: Random, partition: number): void {
+    const { cluster, nemesis, world } = this.#run;
+    const { partitionCount } = cluster;
+    const disk = cluster.anyReplica(random, partition)?.disk;
+    if (this.#mayLoseSeal && nemesis.unsafeRecovery.canHit(partition)) {
+      this.#mayLoseSeal = false;
+      nemesis.loseMajority(partition, () => world.poll(2_000, () => cluster.partitionCount > partitionCount));
+    } else if (disk !== undefined && random.next() < 0.5) {
+      disk.readMs += 20;
+      world.after(300, () => (disk.readMs -= 20));
     }
   }
 
