@@ -20,6 +20,8 @@ jobs:
           [
             sim,
             mutants,
+            scale,
+            large,
             fuzz,
             properties,
             chaos,

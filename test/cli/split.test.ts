@@ -65,7 +65,7 @@ it("covey split keeps waiting if a node still reports the topology from before t
   expect(output).toMatch(/the cluster has 8 partitions\ndone\n$/);
 });
 
-it("says that an interruption does not stop the split", async () => {
+it("covey split says that an interruption does not stop the split", async () => {
   nodes.routes.set("/topology/split/start", () => ({ epoch: 8 }));
   await expect(run({ yes: true, timeout: 50 })).rejects.toMatchObject({ exitCode: EXIT_TIMEOUT });
   expect(output).toContain('Ctrl-C does not stop the split; "covey split --cancel" does\n');
