@@ -23,6 +23,9 @@ import type {
   TransferChunk,
 } from "../../replication/messages.js";
 
+/** It cannot be the absence of a depth, because release 0.1.0 sends none and assumes depth 0. */
+const ANY_DEPTH = 127;
+
 /**
  * Implemented by both the writer and the reader. When writing, each method encodes `value` and returns it. When
  * reading, it ignores `value` and returns the decoded field.
@@ -160,7 +163,7 @@ export const RECORDS: {
     ageMs: io.unsigned(10, wholeMs(message.ageMs)),
     afterIndex: io.unsigned(11, message.afterIndex),
     trace: io.id(12, message.trace ?? "") || undefined,
-    depth: depthOf(io.unsigned32(13, message.depth ?? 0), io.boolean(14, message.depth === undefined)),
+    depth: depthOf(io.unsigned32(13, message.depth ?? ANY_DEPTH)),
   })),
   forwardReply: record(7, (io, message) => ({
     kind: "forwardReply",
@@ -378,7 +381,6 @@ function wholeMs(ms: number): number {
   return Math.max(0, Math.ceil(ms));
 }
 
-/** Release 0.1.0 sends neither field, and assumes depth 0. */
-function depthOf(depth: number, isAnyDepth: boolean): number | undefined {
-  return isAnyDepth ? undefined : depth;
+function depthOf(depth: number): number | undefined {
+  return depth === ANY_DEPTH ? undefined : depth;
 }

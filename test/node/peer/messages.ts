@@ -257,7 +257,7 @@ export const messagesByKind = {
     timeoutMs: small,
     afterIndex: count,
     trace,
-    depth: fc.option(small, { nil: undefined }),
+    depth: fc.option(fc.nat(10), { nil: undefined }),
     hopsLeft: small,
     retry: fc.boolean(),
   }),
