@@ -231,7 +231,8 @@ describe.each([
     } else {
       const replica = n1.driver.replicaOf(SYSTEM_PARTITION)!;
       replica.quarantine(new Error("for a test"));
-      const records = () => n1.disk.rowsOfKind(replica.family, 1);
+      const records = () =>
+        n1.disk.rowsNow(replica.family, { gte: Uint8Array.of(1), lt: Uint8Array.of(2), limit: Infinity });
       await until(() => Buffer.from(records().at(-1)?.key ?? []).includes(lastRecord));
       n1.crash({ powerCut: false });
     }

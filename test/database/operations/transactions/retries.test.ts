@@ -57,7 +57,8 @@ it("repeating a committed transaction resends the commit to its partitions, so e
   const others = finish.mock.calls.length;
   await write(DEPOSITS);
   // The second attempt also drops its own prepares, including the one in the deciding partition.
-  expect(finish).toHaveBeenCalledTimes(others + others + (others + 1));
+  // It resends the commit there too, because after a split the first attempt may have had another decider (L5).
+  expect(finish).toHaveBeenCalledTimes(others + (others + 1) + (others + 1));
 });
 
 it("a canceled transaction has released its locks before its client gets the response", async () => {
