@@ -130,7 +130,9 @@ export class SystemGroupFollower implements SystemGroup {
   async #follow(index: LogIndex, effects: readonly Effect[] | undefined): Promise<void> {
     if (effects === undefined || this.#hasMissedChanges) {
       const replica = this.#replication.replicaOf(SYSTEM_PARTITION)!;
-      const all = await replica.readIntact((view) => this.#reload(view));
+      let all = await replica.readIntact((view) => this.#reload(view));
+      // The group is empty at index 0. Any rows are part of a transfer that a restart interrupted.
+      if (replica.appliedIndex === 0 && all?.size !== 0) all = undefined;
       this.#hasMissedChanges = all === undefined;
       // A transfer interrupted the read. This method is called again when the transfer finishes.
       if (all === undefined) return;

@@ -4,7 +4,6 @@
  */
 import { beforeEach, describe, expect, test } from "vitest";
 import { IdentityCatalog } from "../../../access/identities/identity-catalog.js";
-import { userPrincipal } from "../../../access/identities/principals.js";
 import type { CoveyError } from "../../../core/errors.js";
 import { SYSTEM_PARTITION } from "../../../core/ids.js";
 import { startCluster, type SimulatedCluster } from "../../simulator/cluster.js";
@@ -249,9 +248,8 @@ describe.each([
     // n1 must not report the id as issued. Feeds, backfills and transactions drop the rows of a missing table only if
     // its id has been issued.
     expect(tables.hasIssued(n2.tables.usable(TableName).id)).toBe(false);
-    const user = identities.account.byId("User", "a");
-    expect(user !== undefined).toBe(lastRecord !== undefined);
-    expect((user && userPrincipal(identities.account, user)) !== undefined).toBe(lastRecord === "table-id");
+    expect(identities.account.byId("User", "a")).toBeUndefined();
+    expect(n1.services.systemGroup.list("")).toEqual([]);
     expect(await getItem(n1)).toBe("ServiceUnavailable");
     expect(await run(n1, "CreateTable", TABLE)).toBe("ServiceUnavailable");
     await pass(60_000);
