@@ -49,7 +49,7 @@ const UNKNOWN_PARTITION: Configuration = { epoch: 0, voters: [[]], learners: [] 
 export interface ReplicationOptions extends NodeParts, OpenReplicasOptions {
   /** Random hex digits, unique to this start (R38). */
   readonly startId: string;
-  /** Returns the nodes with which this one exchanges digests (S19). By default, or if it returns undefined, those are all. */
+  /** Returns the nodes with which this one exchanges digests (S19). If omitted, or if it returns undefined, all peers do. */
   readonly neighbors?: () => ReadonlySet<NodeId> | undefined;
   /** If omitted, this node never acts as a stand-in. */
   readonly ring?: RingView;
@@ -480,7 +480,7 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
     return this.#options.neighbors?.()?.has(peer) !== false;
   }
 
-  /** Every member follows the system group, but only neighbors say how far they are. The voters keep the hints for the rest. */
+  /** Every member follows the system group, but only neighbors report their progress. The voters keep the hints for the rest. */
   #hintsBeginAfter(peer: NodeId, partition: PartitionId): LogIndex {
     return partition !== SYSTEM_PARTITION || this.#isNeighbor(peer)
       ? this.appliedBy(peer, partition)

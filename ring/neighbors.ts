@@ -12,11 +12,11 @@ const MESH_NODES_MAX = 16;
 export interface Neighbors {
   /** The nodes that share a partition with this one, or vote with it in the system group. */
   readonly replicas: ReadonlySet<NodeId>;
-  /** Those and the system group's voters. For a voter, these are all other members. */
+  /** The nodes above plus the system group's voters. For a voter, all other members. */
   readonly all: ReadonlySet<NodeId>;
 }
 
-/** Returns undefined if the cluster is a full mesh. It always is while it may have nodes of release 0.1.0 (S28). */
+/** Returns the node's neighbors, or undefined in a full mesh. Cluster version 1 always uses a full mesh (S28). */
 export function neighborsOf(
   { clusterVersion, members, partitions, voters }: Topology,
   self: NodeId,

@@ -20,7 +20,7 @@ export class RingOrder {
     this.#walks = walkRing(topology.members, topology);
   }
 
-  /** Returns the order for a later topology. Most have the same, which is slow to compute for hundreds of members. */
+  /** Returns the order for a later topology. Reuses this one if possible, because it is slow to compute for hundreds of members. */
   after(topology: Topology): RingOrder {
     const text = (members: Topology["members"]): string =>
       members.map((one) => `${one.nodeId} ${one.weight}`).join();

@@ -6,7 +6,7 @@ import { counted, escapeControls, formatToken, table } from "../format.js";
 import { clientOf, jsonOf, type InspectOptions } from "./options.js";
 import { named } from "./status.js";
 
-/** A longer table ends with a summary, because nobody would find its notes. */
+/** A table with more rows than this ends with a summary, because notes on single rows are easy to miss. */
 const SKIMMED_ROWS_MAX = 256;
 
 export async function ring(

@@ -22,7 +22,7 @@ export function warning(message: string, advice: string): Trouble {
   return { level: "warning", message, advice };
 }
 
-/** For a large cluster: puts problems first, and keeps only a few of those with the same advice, which the last one gives. */
+/** For a large cluster: sorts problems first. Findings with the same advice are cut to a few, and the advice is shown once. */
 export function shorten<One extends Trouble>(troubles: readonly One[]): One[] {
   const sorted = troubles.toSorted((a, b) => LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level));
   return divide(sorted, ({ level, message, advice = message }) => level + advice).flatMap((alike) => {

@@ -18,7 +18,7 @@ const NAMED_MAX = 10;
 export interface FenceCheckOptions {
   readonly isReachable: (nodeId: NodeId) => boolean;
   readonly isDead: (member: TopologyMember) => boolean;
-  /** Tries to open the idle links to these nodes, so that `isDead` does not rest on gossip alone (S19). */
+  /** Tries to open the idle links to these nodes, so that `isDead` does not rely on gossip alone (S19). */
   readonly dial: (nodes: readonly NodeId[]) => Promise<void>;
   /** Commits a log entry that changes nothing. Rejects with CoveyError. */
   readonly commitBarrier: (partition: PartitionId) => Promise<unknown>;

@@ -11,7 +11,7 @@ import { isMember } from "./admission.js";
 import { decodeTopologyMessage, encodeTopologyMessage, TOPOLOGY_TOPIC } from "./topology-message.js";
 
 const ASK_MS = 1_000;
-/** A refused node asks every member within so many rounds, because an operator may use any of them to admit it (`newcomers.ts`). */
+/** A refused node asks every member within this many rounds, because an operator may use any of them to admit it (`newcomers.ts`). */
 const ROUNDS_MAX = 30;
 
 export interface JoinOptions {

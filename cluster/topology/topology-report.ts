@@ -22,7 +22,7 @@ export const reportSchema = z.object({
   votersEpoch: epochSchema,
   /** Each partition's epoch in that topology. Empty from cluster version 2 on, where `held` replaces it. */
   partitions: list(epochSchema, 0, partitionsMax),
-  /** The same for only the partitions that the node takes part in, by number (S19). */
+  /** The epochs of only the partitions that the node takes part in, keyed by partition (S19). */
   held: z.record(z.string().regex(/^\d{1,5}$/), epochSchema).optional(),
   /** Learners that have a full copy and are following the log, according to their partition's leader. */
   matched: list(step.extend({ nodeIds: list(nameSchema, 0, replicationFactor) }), 0, partitionsMax),

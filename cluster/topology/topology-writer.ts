@@ -17,7 +17,7 @@ export type Decide = (topology: Topology) => readonly TopologyChange[] | Refused
 
 interface Found {
   readonly topology: Topology;
-  /** What the change replaces. */
+  /** The system group records that `topology` was read from. A change fails if they are out of date. */
   readonly records: TopologyRecords;
   readonly isRecorded: boolean;
 }

@@ -49,7 +49,7 @@ const hot = z.object({
 const SUMMARIES = {
   allNodes: api.nodes,
   allPartitions: api.partitions,
-  /** These four are about the time after which to begin. */
+  /** These four take a time, and return only what is newer. */
   allLoad: api.history,
   allLoadByNode: api.history,
   allHeat: api.heat,

@@ -23,7 +23,7 @@ import type {
   TransferChunk,
 } from "../../replication/messages.js";
 
-/** It cannot be the absence of a depth, because release 0.1.0 sends none and assumes depth 0. */
+/** Needs its own value: a missing depth means 0, because release 0.1.0 sends none. */
 const ANY_DEPTH = 127;
 
 /**

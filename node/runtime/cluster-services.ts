@@ -207,7 +207,7 @@ export class ClusterServices {
     return this.startupCatchUp.notReadyReason || (this.#options.secretLoader?.startupNotReadyReason() ?? "");
   }
 
-  /** Whether this node leaves it to the system group's voters to be in touch with all members (S19). */
+  /** Whether this node relies on the system group's voters for news of members that are not its neighbors (S19). */
   get reliesOnVoters(): boolean {
     const { neighbors, directory } = this.#options;
     return neighbors() !== undefined && !this.topology.topology.voters.includes(directory.nodeId);
@@ -484,7 +484,7 @@ export class ClusterServices {
     return this.#neighbors().filter((nodeId) => this.#options.transport.isLinked(nodeId));
   }
 
-  /** Returns how far a member has said that it has applied the system group's log. */
+  /** Returns the system group's applied index, as last reported by a member. */
   #systemVersionOf(nodeId: NodeId): number {
     const { replication, systemGroup } = this;
     return nodeId === replication.self

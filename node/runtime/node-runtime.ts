@@ -74,7 +74,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
   readonly refused: Promise<StartError>;
   readonly database = new GatedDatabase(new Set(OPERATIONS.map(({ name }) => name)), () => this.waitingFor());
   readonly nodeStore: NodeStore;
-  /** Has the open links. Send with `transport` instead. */
+  /** The underlying network, which knows only open links. Use `transport` to send. */
   readonly network: T;
   readonly transport: OnDemandLinks;
   readonly drain: Drain;

@@ -1,9 +1,9 @@
 /**
- * The `Transport` of all parts of a node. In a large cluster, it opens the link to a node that is no neighbor when there is a
+ * The `Transport` of all parts of a node. In a large cluster, it opens the link to a non-neighbor when there is a
  * message for it, and closes it after a minute without one (S19, ADR 0030). In a full mesh, it only passes calls on.
  *
  * An idle link counts as linked while gossip says that its peer is alive. If it then does not open in time, it counts as broken
- * until it does. So callers see what they see of any link: messages arrive in order, or the link breaks.
+ * until it does. So callers get the usual guarantee: messages arrive in order, or the link breaks.
  */
 import type { Clock } from "../../core/clock.js";
 import type { NodeId } from "../../core/ids.js";
@@ -16,11 +16,11 @@ import { pause } from "../../core/async/pause.js";
 const IDLE_MS = 60_000;
 /** How long messages wait for their link to open. */
 const OPEN_MS = 1_000;
-/** How many may wait for one link. They are not copied, and the large ones are requests, whose bytes are counted already. */
+/** Maximum messages queued per link. They are not copied, and the large ones are requests, whose bytes are counted already. */
 const HELD_MAX = 1_024;
 /** How often broken links are dialed again, and idle ones closed. */
 const TICK_MS = 1_000;
-/** How long `dial` waits, and how much longer for each handshake. */
+/** The timeout of `dial`: a base, plus an allowance per handshake. */
 const DIAL_MS = 2_000;
 const HANDSHAKE_MS = 20;
 const DIAL_POLL_MS = 100;
@@ -59,7 +59,7 @@ export class OnDemandLinks implements Transport {
   readonly #idleMs: number;
   /** Empty in a full mesh. */
   readonly #links = new Map<NodeId, Link>();
-  /** The number of calls of `dial` that are waiting. */
+  /** The number of pending `dial` calls. */
   #dialing = 0;
   #stopTimer: (() => void) | undefined;
 

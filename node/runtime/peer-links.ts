@@ -113,7 +113,7 @@ export class PeerLinks {
  * Returns the nodes to link to. Before there is a topology, these are all nodes known to gossip. Afterwards they are
  * the cluster's members, plus any nodes that may want to join or that have a newer topology. A member's store id comes from the
  * topology (R16) and its address from gossip. Dead members are included, so that they reconnect as soon as they return.
- * In a large cluster, the link to a member that is no neighbor opens on demand, once that member knows its cluster (S19).
+ * In a large cluster, the link to a non-neighbor opens on demand, once that member knows its cluster (S19).
  */
 function peersOf(
   members: readonly Member[],

@@ -1,5 +1,5 @@
 /**
- * Goal: real nodes, with TLS, keep only the links that S19 says, and work over links that open on demand.
+ * Goal: real nodes, with TLS, keep only the links that S19 requires, and work over links that open on demand.
  * Method: 24 nodes with few partitions, so that most are not neighbors. Compare the counts that this prints with those of
  * `npm run test:long scale -- --nodes 24 --partitions 32`.
  */

@@ -271,7 +271,7 @@ export class SimulatedNode extends SimulatedProcess {
     await clock.ended;
   }
 
-  /** Gives a node that has never run the data directory of a member. */
+  /** Prepares a new node's data directory, so that it starts as a member. */
   async format(topology: Topology): Promise<void> {
     const clock = new SimulatedClock(this.#cluster.world, this.skew);
     const identity = await this.#openIdentity(clock, seededBytes(this.random));

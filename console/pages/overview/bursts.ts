@@ -6,7 +6,7 @@ type ClusterEvent = RouteOutput<"events">["events"][number];
 
 const BURST_MS = 60_000;
 
-/** Puts together the events that say the same about different nodes within a minute. Takes and returns the newest first. */
+/** Merges events within one minute that differ only in their node. Input and output are sorted newest first. */
 export function burstsOf(events: readonly ClusterEvent[]): ClusterEvent[][] {
   const bursts = new Map<string, number>();
   const lastBurstOf = new Map<string, number>();

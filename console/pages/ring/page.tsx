@@ -31,7 +31,7 @@ export default function RingPage() {
   );
 }
 
-/** Pointing at the ring must not group the nodes again. */
+/** Memoized, so that hovering over the ring does not regroup the nodes. */
 const StableHoldings = memo(Holdings);
 
 function Ring({ cluster }: { readonly cluster: Cluster }) {

@@ -34,7 +34,7 @@ export const ROLE_STYLES: Readonly<Record<Replica["role"], CSSProperties>> = {
 };
 const DOWN_COLOR = "#8a96a2";
 
-/** Among the thin slices of a large cluster, nobody would find a gray one. */
+/** Gray would be too hard to spot among the thin slices of a large cluster. */
 export function downStyleOf(nodes: readonly ClusterNode[]): CSSProperties {
   return isLarge(nodes)
     ? { color: "#c92a2a", fillOpacity: 1, stroke: "currentColor" }
@@ -142,7 +142,7 @@ export function RingPicture({ nodes, partitions, current, token, onPoint, onSele
   );
 }
 
-/** Returns one path for each color and role and for each mark, so that a thousand partitions need few elements. */
+/** Merges all shapes of the same style into one SVG path, to keep the DOM small with a thousand partitions. */
 function layersOf(nodes: readonly ClusterNode[], partitions: readonly Partition[]) {
   const hasNodeTracks = nodes.length <= NODE_TRACKS_MAX;
   const tracks = hasNodeTracks

@@ -20,7 +20,7 @@ export interface NodeGroup<Node> {
   /** The name of the only machine, or "11 machines". */
   readonly machine: string;
   readonly zone: string;
-  /** Both in one: "n1", "16 nodes on m1", or just "16 nodes" if each has its own machine. */
+  /** A label with nodes and machines: "n1", "16 nodes on m1", or just "16 nodes" if each has its own machine. */
   readonly label: string;
   readonly nodes: readonly Node[];
 }
@@ -71,7 +71,7 @@ export function nameFew(names: readonly string[]): string {
     : names.join(", ");
 }
 
-/** Puts items with the same key together, in the order of their first appearance. Node.js 20 lacks `Map.groupBy`. */
+/** Groups items by key, in order of first appearance. Node.js 20 lacks `Map.groupBy`. */
 export function divide<Item>(items: readonly Item[], keyOf: (item: Item) => string): Item[][] {
   const parts = new Map<string, Item[]>();
   for (const item of items) {

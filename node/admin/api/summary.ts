@@ -24,7 +24,7 @@ export function conditionOf({ state, reachable, draining, details, membership }:
   return membership === "active" ? "up" : membership;
 }
 
-/** A group that reads like one node. Fields that `nodeRowsOf` does not combine, such as `nodeId`, are those of its first node. */
+/** A group of nodes, in the shape of a single node. Fields that `nodeRowsOf` does not combine, such as `nodeId`, are those of its first node. */
 export type NodeRow = ClusterNode & NodeGroup<ClusterNode>;
 
 /** Groups the nodes. Counts are sums, but latency, CPU, disk and uptime are the worst in the group, so that no outlier hides. */

@@ -77,7 +77,7 @@ export class Ledger {
     return `${expected.size} items and their index rows are as ${this.#counts.join(" + ")} transactions left them`;
   }
 
-  /** Checks that `restored` is the table as it was at a Unix second. Resolves to a summary. */
+  /** Checks that table `restored` matches the source table at Unix time `second`. Resolves to a summary. */
   async checkPoint(restored: string, second: number): Promise<string> {
     const counts = await forEachBounded(CLIENTS, 1, async (client) => {
       const read = { TableName: restored, Key: keyOf(`count-${client}`), ConsistentRead: true };

@@ -298,7 +298,7 @@ it.each([
   caller.transport.setPeers(onDemand(callee));
   callee.transport.setPeers(onDemand(caller));
   for (const round of [1, 2]) {
-    // Two other nodes link meanwhile, which gives these the time to do the same by mistake.
+    // Connect an unrelated pair first. If the caller dialed on its own, it would be connected by then.
     await peers.pair();
     expect(caller.isLinked(callee)).toBe(false);
     caller.transport.connect(other);

@@ -17,7 +17,7 @@ export interface LargeClusterOptions {
   readonly nodeCount: number;
   /** By default, as many as a real cluster would get. */
   readonly partitionCount?: number | undefined;
-  /** With 1, the nodes talk to each other as those of release 0.1.0 do. */
+  /** Set this to 1 to measure the protocol of release 0.1.0. */
   readonly clusterVersion?: number | undefined;
 }
 

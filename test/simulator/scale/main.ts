@@ -5,7 +5,7 @@ import { orUsage } from "../seeds/usage.js";
 import { bytesOf, LargeCluster, type LargeClusterOptions, type Traffic } from "./large-cluster.js";
 
 const USAGE = "npm run test:long scale -- [--nodes 10,100,500] [--partitions N] [--cluster-version 1]";
-/** The links that the start has opened are closed when both of these have passed. */
+/** After these two periods, the links opened during startup have closed as idle. */
 const QUIET_MS = 40_000;
 const IDLE_MS = 30_000;
 const WRITES_PER_NODE_SECOND = 10;

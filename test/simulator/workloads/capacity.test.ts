@@ -20,7 +20,7 @@ test.each([1, 3])(
       await world.run(world.nowMs + 4);
     }
     await world.run(world.nowMs + 500);
-    // The first second has the burst, and the second repays what the nodes took before they heard of each other.
+    // The first second includes the burst. The next makes up for what the nodes admitted before they shared their usage.
     expect(admitted[0]! + admitted[1]!).toBeGreaterThanOrEqual(280);
     for (const count of admitted.slice(2))
       expect(Math.abs(count - 100), admitted.join()).toBeLessThanOrEqual(10);

@@ -1,4 +1,4 @@
-/** Checks the rules of splits at the moment when they are broken. Most of them cause damage only if a rare race follows. */
+/** Catches a violation of a split rule as it happens. Most violations cause damage only if a rare race follows. */
 import type { PartitionId } from "../../../core/ids.js";
 import { parentOf, PartitionMap } from "../../../core/partition-map.js";
 import { decodePosition } from "../../../core/position.js";

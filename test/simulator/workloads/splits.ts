@@ -15,7 +15,7 @@ import { SplitWatch } from "./split-watch.js";
 
 const PARTITIONS_MAX = 8;
 const AMBUSHED_SHARE = 0.04;
-/** Feeds and decisions are up to this late during a split, so that a seal finds outbox rows and locks (L8, L11). */
+/** Maximum delay added to feeds and transaction decisions, so that outbox rows and locks remain at a seal (L8, L11). */
 const LATE_MS = 80;
 
 export const splits: WorkloadKind = {

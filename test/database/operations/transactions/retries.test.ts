@@ -57,7 +57,7 @@ it("repeating a committed transaction resends the commit to its partitions, so e
   const others = finish.mock.calls.length;
   await write(DEPOSITS);
   // The second attempt also drops its own prepares, including the one in the deciding partition.
-  // It resends the commit there too, because after a split the first attempt may have had another decider (L5).
+  // It also resends the commit there, because a split may have changed the deciding partition between attempts (L5).
   expect(finish).toHaveBeenCalledTimes(others + (others + 1) + (others + 1));
 });
 
