@@ -165,6 +165,15 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
     ),
   ),
   mutant(
+    "L19",
+    "a child that is forked again takes its parent's prepares for its own",
+    patch(
+      "database/replica/transaction-participant.ts",
+      "return range.depth > 0 &&",
+      "return range.depth < 0 &&",
+    ),
+  ),
+  mutant(
     "L20",
     "a topology lists its seals before the first split",
     patch("ring/topology-codec.ts", "topology.sealTimes.length > 0 && "),
