@@ -16,12 +16,12 @@ import type { World } from "./world/world.js";
 export const UNFINISHED_TRANSFER = { gte: INSTALLING_KEY, lt: Uint8Array.of(...INSTALLING_KEY, 0), limit: 1 };
 
 export class Watch implements Observer {
-  readonly #world: World;
+  protected readonly world: World;
   readonly #agreement: LogAgreement;
   readonly #partitionCount: number;
   readonly #onStopped: (node: SimulatedProcess) => void;
   readonly #onTransferBegun: ((node: SimulatedProcess) => void) | undefined;
-  readonly #corruptible: ReadonlySet<NodeId>;
+  protected readonly corruptible: ReadonlySet<NodeId>;
   readonly #applied: AppliedWatch<SimulatedProcess>;
   /** Number of completed transfers. */
   transfers = 0;
@@ -38,12 +38,12 @@ export class Watch implements Observer {
     /** The nodes whose disks may be corrupted. */
     readonly corruptible: readonly NodeId[];
   }) {
-    this.#world = options.world;
+    this.world = options.world;
     this.#agreement = options.agreement;
     this.#partitionCount = options.partitionCount;
     this.#onStopped = options.onStopped;
     this.#onTransferBegun = options.onTransferBegun;
-    this.#corruptible = new Set(options.corruptible);
+    this.corruptible = new Set(options.corruptible);
     this.#applied = new AppliedWatch({
       agreement: options.agreement,
       onFork: (node, disk, child) => {
@@ -58,7 +58,7 @@ export class Watch implements Observer {
         this.onTransfer?.(node, partition);
         // On a node with a healthy disk, undo any bit flips that the transfer copied before a scrub found them.
         // Otherwise the corrupt row could win the scrub's majority vote.
-        if (!this.#corruptible.has(node.name)) disk.unflip(familyOf(disk, partition));
+        if (!this.corruptible.has(node.name)) disk.unflip(familyOf(disk, partition));
       },
     });
   }
@@ -118,10 +118,10 @@ export class Watch implements Observer {
     this.guard(() => {
       // If no disk is corruptible, any report is a failure. The loop below would miss a report that names no node,
       // which can happen when too few replicas are up to form a majority.
-      if (this.#corruptible.size === 0)
+      if (this.corruptible.size === 0)
         throw new InvariantViolation("I6", `${nodeId} reports ${JSON.stringify(found)}; every disk is sound`);
       for (const one of accused) {
-        if (!this.#corruptible.has(one))
+        if (!this.corruptible.has(one))
           throw new InvariantViolation("I6", `${one} is ${found.kind} at ${nodeId}; its disk is sound`);
       }
     });
@@ -132,7 +132,7 @@ export class Watch implements Observer {
     try {
       check();
     } catch (error) {
-      this.#world.fail(error);
+      this.world.fail(error);
     }
   }
 }

@@ -15,7 +15,7 @@ import { Nemesis } from "../faults/nemesis.js";
 import { Recovery } from "../recovery.js";
 import type { SeedOptions, SeedReport } from "../seeds/tally.js";
 import { drawShape } from "../shape.js";
-import { Watch } from "../watch.js";
+import { VoteWatch } from "./vote-watch.js";
 import { RegisterClients } from "./register-clients.js";
 import { World } from "../world/world.js";
 
@@ -37,7 +37,7 @@ export async function runChaos(options: ChaosOptions): Promise<SeedReport> {
 
   const agreement = new LogAgreement();
   const corruptible = shape.corruptible.map((number) => `n${number + 1}`);
-  const watch = new Watch({
+  const watch = new VoteWatch({
     world,
     agreement,
     partitionCount,
@@ -47,6 +47,13 @@ export async function runChaos(options: ChaosOptions): Promise<SeedReport> {
   });
   const machine = options.machine === undefined ? {} : { machine: options.machine };
   const cluster = new ReplicaCluster(world, { ...shape, ...machine, observer: watch });
+  cluster.network.intercept = ({ from, message }) => {
+    watch.sent(
+      cluster.nodes.find(({ name }) => name === from)!,
+      message,
+    );
+    return false;
+  };
   const history = new History();
   const workload = new RegisterClients({ cluster, history, monotonic: new MonotonicReads() });
   const nemesis = new Nemesis(cluster, shape.corruptible, log);
