@@ -8,14 +8,17 @@
 import type { NodeConfig } from "./config/settings.js";
 import { StartError } from "../core/start-error.js";
 import { GOSSIP_CONNECTIONS_MAX } from "../gossip/sockets.js";
+import { TOPOLOGY_LIMITS } from "../ring/topology.js";
 
 /**
  * Connection limit for the admin port. It is low because the port serves only a few probes and scrapers, never database
  * clients.
  */
 export const ADMIN_CONNECTIONS_MAX = 100;
-/** Files reserved for logs, listeners and peer streams. Their number hardly depends on load. */
+/** Files reserved for logs, listeners and the peer streams of a small cluster. Their number hardly depends on load. */
 const OWN_FILES = 128;
+/** In a large cluster, a node may open two connections to every other. The store gives up to a third of its share for them. */
+const OUTGOING_MAX = 2 * TOPOLOGY_LIMITS.members;
 /**
  * Minimum number of files that must remain after the fixed reservations. It is enough for a few connections and for the
  * store to run, if slowly.
@@ -63,9 +66,10 @@ export function shareOpenFiles(limit: number, wanted: Wanted): OpenFiles {
   const rest = limit - FIXED_FILES - partitions;
   const connections = Math.min(http + grpc, Math.floor((rest * 2) / 3));
   const httpConnectionsMax = Math.floor((connections * http) / (http + grpc));
+  const outgoing = Math.min(OUTGOING_MAX, Math.floor((rest - connections) / 3));
   return {
     httpConnectionsMax,
     grpcConnectionsMax: connections - httpConnectionsMax,
-    storeFilesMax: rest - connections,
+    storeFilesMax: rest - connections - outgoing,
   };
 }

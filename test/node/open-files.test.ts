@@ -8,14 +8,20 @@ const WANTED = { ...CONNECTIONS, partitions: 128 };
 it("connections get their configured number of file descriptors, and the storage engine gets the rest", () => {
   expect(shareOpenFiles(1_048_576, WANTED)).toEqual({
     ...CONNECTIONS,
-    storeFilesMax: 1_048_576 - 256 - ADMIN_AND_GOSSIP - 14_000,
+    storeFilesMax: 1_048_576 - 256 - ADMIN_AND_GOSSIP - 14_000 - 2_000,
   });
   expect(shareOpenFiles(Infinity, WANTED)).toEqual({ ...CONNECTIONS, storeFilesMax: Infinity });
 });
 
-it("with a low file descriptor limit, connection limits shrink to leave the storage engine a third", () => {
+it("with a low file descriptor limit, connection limits shrink to leave a third for storage and outgoing connections", () => {
   const { httpConnectionsMax, grpcConnectionsMax, storeFilesMax } = shareOpenFiles(1_024, WANTED);
-  expect([httpConnectionsMax, grpcConnectionsMax, storeFilesMax]).toEqual([272, 109, 191]);
+  expect([httpConnectionsMax, grpcConnectionsMax, storeFilesMax]).toEqual([272, 109, 128]);
+});
+
+it("the recommended file descriptor limit leaves room to connect to 500 other nodes while everything else is full", () => {
+  const shares = Object.values(shareOpenFiles(16_384, { ...WANTED, partitions: 1_024 })) as number[];
+  const used = shares.reduce((sum, files) => sum + files, 1_024 + ADMIN_AND_GOSSIP);
+  expect(16_384 - used).toBeGreaterThan(2 * 500);
 });
 
 it("refuses to start with too few file descriptors, and says what to do", () => {
