@@ -40,7 +40,7 @@ export async function createMonitor(options: NodeMonitorOptions): Promise<Cluste
     members,
     inspector: services.database.inspector,
     topology: () => services.topology.topology,
-    reliesOnVoters: () => services.reliesOnVoters,
+    reliesOnVoters: () => services.members.reliesOnVoters(),
     dial: (nodes) => transport.dial(nodes),
     hasLostMajority: () => services.majority.isLost,
     isStarting: () => services.startupNotReadyReason !== "",

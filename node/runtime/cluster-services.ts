@@ -26,16 +26,14 @@ import { skipLostNumbers } from "../../database/tables/lost-numbers.js";
 import { TableCatalog } from "../../database/tables/table-catalog.js";
 import type { TableMeter } from "../../database/tables/table-meter.js";
 import type { GossipDriver } from "../../gossip/gossip-driver.js";
-import { isLive, type Member } from "../../gossip/wire/member.js";
+import { isLive } from "../../gossip/wire/member.js";
 import { REPEATABLE, type PartitionRouter } from "../../replication/partitions.js";
 import { ReplicationDriver } from "../../replication/replication-driver.js";
-import type { RingView } from "../../replication/catch-up/stand-ins.js";
 import { SystemGroupFollower } from "../../replication/system-group/follower.js";
 import { SystemMachine } from "../../replication/system-group/system-machine.js";
 import type { Transport } from "../../replication/transport.js";
 import { votersOf } from "../../ring/configuration.js";
-import { RingOrder } from "../../ring/stand-ins.js";
-import { fencedNodes, lastRecoveryOf, memberOf, partitionsOf, type Topology } from "../../ring/topology.js";
+import { fencedNodes, lastRecoveryOf, partitionsOf, type Topology } from "../../ring/topology.js";
 import type { CachedStore } from "../../storage/cache/cached-store.js";
 import { MajorityWatch } from "./majority-watch.js";
 import type { RuntimeContext } from "./platform.js";
@@ -51,13 +49,9 @@ import { configurationsOf } from "../../cluster/topology/topology-applier.js";
 import { decodeSealTime } from "../../database/commands/split-commands.js";
 import { familyOf } from "../../storage/store.js";
 import { MemberProgress } from "./member-progress.js";
+import { MemberView, type MemberViewOptions } from "./member-view.js";
 import { ANNOUNCED_MS } from "./epoch-gossip.js";
 import type { OnDemandLinks } from "./on-demand-links.js";
-
-/**
- * Time allowed after startup for gossip to discover all members. After that, an undiscovered member is considered dead.
- */
-const DISCOVERY_MS = 10_000;
 
 /** How long a partition has to commit a barrier. Other join requests wait meanwhile. */
 const BARRIER_MS = 5_000;
@@ -71,8 +65,7 @@ export const CLIENTS_TOPIC = "clients";
 export interface ClusterServicesOptions extends RuntimeContext {
   readonly transport: Transport & Pick<OnDemandLinks, "dial">;
   readonly gossip: Pick<GossipDriver, "self" | "members" | "member" | "updateSelf">;
-  /** Returns the members whose links stay open, or undefined if all do (S19). */
-  readonly neighbors: () => ReadonlySet<NodeId> | undefined;
+  readonly neighbors: MemberViewOptions["neighbors"];
   readonly store: CachedStore;
   /** The newest known topology. This node is a member of it. */
   readonly topology: Topology;
@@ -91,6 +84,7 @@ export interface ClusterServicesOptions extends RuntimeContext {
 }
 
 export class ClusterServices {
+  readonly members: MemberView;
   readonly background: Background;
   readonly replication: ReplicationDriver;
   readonly systemGroup: SystemGroupFollower;
@@ -103,7 +97,6 @@ export class ClusterServices {
   expiryLeadMs = 0;
   readonly majority: MajorityWatch;
   readonly #options: ClusterServicesOptions;
-  readonly #startedMs: number;
   readonly #changeRows = new ChangeRows(() => this.replication.clusterMs());
   #tables: TableCatalog | undefined;
   #database: DatabaseWithJobs | undefined;
@@ -112,13 +105,17 @@ export class ClusterServices {
 
   constructor(options: ClusterServicesOptions) {
     this.#options = options;
-    this.#startedMs = options.clock.monotonicMs();
+    this.members = new MemberView({
+      ...options,
+      self: options.directory.nodeId,
+      topology: () => this.topology.topology,
+    });
     this.background = new Background({
       clock: options.clock,
       percent: options.config.backgroundPercent,
       contention: options.platform.contention,
       announceClients: () => {
-        for (const peer of this.#linkedNeighbors())
+        for (const peer of this.members.linkedNeighbors())
           options.transport.send(peer, { kind: "control", topic: CLIENTS_TOPIC, bytes: new Uint8Array() });
       },
     });
@@ -126,16 +123,17 @@ export class ClusterServices {
     this.systemGroup = new SystemGroupFollower({
       replication: this.replication,
       clock: options.clock,
-      peers: () => this.#linkedNeighbors(),
-      untilOthers: (version) => (this.reliesOnVoters ? this.progress.membersAt(version) : undefined),
+      peers: () => this.members.linkedNeighbors(),
+      untilOthers: (version) =>
+        this.members.reliesOnVoters() ? this.progress.membersAt(version) : undefined,
       fail: options.fail,
     });
     this.progress = new MemberProgress({
       ...options,
       newId: options.platform.newId,
-      hub: () => (this.reliesOnVoters ? this.topology.onDuty : undefined),
+      voterToAsk: () => (this.members.reliesOnVoters() ? this.topology.onDuty : undefined),
       known: (version) =>
-        [this.replication.self, ...this.#neighbors()].filter(
+        [this.replication.self, ...this.members.neighbors()].filter(
           (nodeId) => this.#systemVersionOf(nodeId) >= version,
         ),
       untilNeighbors: (version) => this.systemGroup.untilPeers(version),
@@ -144,7 +142,7 @@ export class ClusterServices {
     this.startupCatchUp = new StartupCatchUp({
       self: options.directory.nodeId,
       clock: options.clock,
-      isLive: (nodeId) => this.#liveMember(nodeId) !== undefined,
+      isLive: (nodeId) => this.members.live(nodeId) !== undefined,
       isLinked: (nodeId) => options.transport.isLinked(nodeId),
       replicas: () => this.replication.replicas(),
       topology: () => this.topology.topology,
@@ -156,7 +154,7 @@ export class ClusterServices {
       topology: () => this.topology.topology,
       withoutMajority: () => this.topology.withoutMajority(),
       isReachable: (nodeId) => this.topology.context().isReachable(nodeId),
-      isDraining: () => this.#isLeaving(options.directory.nodeId),
+      isDraining: () => this.members.isLeaving(options.directory.nodeId),
     });
     this.recovery = new Recovery({
       self: options.directory.nodeId,
@@ -166,7 +164,7 @@ export class ClusterServices {
       replication: this.replication,
       topology: this.topology,
       dial: (nodes) => options.transport.dial(nodes),
-      isDead: ({ nodeId }) => this.#isDead(nodeId),
+      isDead: ({ nodeId }) => this.members.isDead(nodeId),
       log: (what, message) => options.logger.warn(what, message),
     });
     this.admin = new TopologyAdmin(this.topology, this.recovery, () => [
@@ -207,18 +205,10 @@ export class ClusterServices {
     return this.startupCatchUp.notReadyReason || (this.#options.secretLoader?.startupNotReadyReason() ?? "");
   }
 
-  /** Whether this node relies on the system group's voters for news of members that are not its neighbors (S19). */
-  get reliesOnVoters(): boolean {
-    const { neighbors, directory } = this.#options;
-    return neighbors() !== undefined && !this.topology.topology.voters.includes(directory.nodeId);
-  }
-
   /** Records that a member has clients (S25). A voter passes that on for a member that cannot tell all others itself. */
   clientsAt(member: NodeId): void {
-    const { neighbors, clock } = this.#options;
-    const isHub = neighbors() !== undefined && !this.reliesOnVoters;
-    if (isHub && !this.topology.topology.voters.includes(member))
-      this.background.clientSeen(clock.monotonicMs());
+    if (this.members.reliesOnVoters(member) && !this.members.reliesOnVoters())
+      this.background.clientSeen(this.#options.clock.monotonicMs());
     else this.background.clientsElsewhere();
   }
 
@@ -250,12 +240,10 @@ export class ClusterServices {
     const live = gossip.members().filter(isLive);
     // Another machine has told this node of all members. The nodes of this machine may all have lost the same.
     const hasHeard = live.some(({ machine }) => machine !== gossip.self.machine);
-    const isDiscovering =
-      !hasHeard && config.seeds.length > 0 && clock.monotonicMs() - this.#startedMs < DISCOVERY_MS;
+    const isDiscovering = !hasHeard && config.seeds.length > 0 && this.members.isDiscovering;
     const isBehind = live.some(({ status }) => status.epoch > epoch);
     // The voters that announced the newest epoch may be the nodes that have lost it (S19).
-    const isEarly =
-      this.#options.neighbors() !== undefined && clock.monotonicMs() - this.#startedMs < ANNOUNCED_MS;
+    const isEarly = this.#options.neighbors() !== undefined && this.members.uptimeMs < ANNOUNCED_MS;
     if (isDiscovering || isBehind || isEarly)
       throw new CoveyError("ServiceUnavailable", "the topology may be out of date");
     const epochMin = Math.floor(clock.wallMs() / 1_000);
@@ -460,8 +448,8 @@ export class ClusterServices {
       configurations: configurationsOf(topology),
       hasRoomForTwin: async (bytes) => (await platform.freeDiskBytes()) >= roomForTwins(bytes),
       neighbors: this.#options.neighbors,
-      ring: this.#ring(),
-      isLeaving: (nodeId) => this.#isLeaving(nodeId),
+      ring: this.members,
+      isLeaving: (nodeId) => this.members.isLeaving(nodeId),
       isFenced: (nodeId) => fencedNodes(this.topology.topology).has(nodeId),
       onFailure: fail,
       onCommandBug: (partition, err) => logger.error({ partition, err }, "unhandled error in command"),
@@ -475,15 +463,6 @@ export class ClusterServices {
     });
   }
 
-  #neighbors(): NodeId[] {
-    const all = this.#options.neighbors() ?? this.topology.topology.members.map(({ nodeId }) => nodeId);
-    return [...all].filter((nodeId) => nodeId !== this.replication.self);
-  }
-
-  #linkedNeighbors(): NodeId[] {
-    return this.#neighbors().filter((nodeId) => this.#options.transport.isLinked(nodeId));
-  }
-
   /** Returns the system group's applied index, as last reported by a member. */
   #systemVersionOf(nodeId: NodeId): number {
     const { replication, systemGroup } = this;
@@ -492,45 +471,11 @@ export class ClusterServices {
       : replication.appliedBy(nodeId, SYSTEM_PARTITION);
   }
 
-  #liveMember(nodeId: NodeId): Member | undefined {
-    const member = this.#options.gossip.member(nodeId);
-    return member !== undefined && isLive(member) ? member : undefined;
-  }
-
-  #ring(): RingView {
-    let known: { readonly topology: Topology; readonly ring: RingOrder } | undefined;
-    return {
-      ringOf: (partition) => {
-        const { topology } = this.topology;
-        if (known?.topology !== topology)
-          known = { topology, ring: known?.ring.after(topology) ?? new RingOrder(topology) };
-        return known.ring.of(partition);
-      },
-      machineOf: (nodeId) => memberOf(this.topology.topology, nodeId)?.machine,
-      isDead: (nodeId) => this.#isDead(nodeId),
-    };
-  }
-
   /** Returns the partition's first replica, ignoring dead nodes. */
   #firstReplicaOf(partition: PartitionId): NodeId | undefined {
     const { nodeId: self } = this.#options.directory;
     const voters = votersOf(this.replication.configurationOf(partition));
-    return voters.find((nodeId) => nodeId === self || !this.#isDead(nodeId));
-  }
-
-  #isLeaving(nodeId: NodeId): boolean {
-    const member = this.#options.gossip.member(nodeId);
-    return member !== undefined && (!isLive(member) || member.status.draining);
-  }
-
-  #isDead(nodeId: NodeId): boolean {
-    const { gossip, transport, clock } = this.#options;
-    if (transport.isLinked(nodeId)) return false;
-    const member = gossip.member(nodeId);
-    if (member !== undefined) return !isLive(member);
-    // Gossip does not know this node. Treat it as dead only after the discovery period, because it may be alive but not
-    // yet discovered.
-    return clock.monotonicMs() - this.#startedMs >= DISCOVERY_MS;
+    return voters.find((nodeId) => nodeId === self || !this.members.isDead(nodeId));
   }
 
   #createTopology(): TopologyDriver {
@@ -548,7 +493,7 @@ export class ClusterServices {
       topology,
       joining: {
         policy: { rebalance: config.joinPolicy, replace: config.replacePolicy },
-        isDead: ({ nodeId }) => this.#isDead(nodeId),
+        isDead: ({ nodeId }) => this.members.isDead(nodeId),
       },
       mayBeOutdated: () => this.#options.distrusted() || directory.hasUnrecordedLoss,
       dial: (nodes) => transport.dial(nodes),
@@ -572,7 +517,7 @@ export class ClusterServices {
         if (!this.#options.isDraining()) this.replication.resume();
       },
       lineageChanges: () => skipLostNumbers(this.systemGroup),
-      runningAs: (nodeId) => this.#liveMember(nodeId),
+      runningAs: (nodeId) => this.members.live(nodeId),
       isNeighbor: (nodeId) => this.#options.neighbors()?.has(nodeId) !== false,
       onChange: (after, before) => {
         onTopology(after, before);

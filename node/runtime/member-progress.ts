@@ -28,7 +28,7 @@ export interface MemberProgressOptions {
   readonly transport: Pick<Transport, "send">;
   readonly newId: () => string;
   /** Returns the voter to ask. Undefined if this node hears from all members, or can reach no voter. */
-  readonly hub: () => NodeId | undefined;
+  readonly voterToAsk: () => NodeId | undefined;
   /** Returns the members that have told this node that they have applied `version`, and this node if it has. */
   readonly known: (version: LogIndex) => NodeId[];
   /** Resolves when this node's linked neighbors have applied `version`, or are too slow. Never rejects. */
@@ -45,8 +45,8 @@ export class MemberProgress {
 
   /** Resolves to the members that are known to have applied `version`. Never rejects. */
   async membersAt(version: LogIndex): Promise<ReadonlySet<NodeId>> {
-    const { clock, newId, hub, known } = this.#options;
-    const voter = hub();
+    const { clock, newId, voterToAsk, known } = this.#options;
+    const voter = voterToAsk();
     if (voter === undefined) return new Set(known(version));
     const id = newId();
     const reply = new Promise<readonly NodeId[]>((resolve) => this.#open.set(id, resolve));

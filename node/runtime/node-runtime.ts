@@ -174,7 +174,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
     this.#epochs = new EpochGossip({
       clock,
       send: (epoch) => this.#gossip!.updateSelf({ status: { epoch } }),
-      leavesItToVoters: () => this.#services?.reliesOnVoters === true,
+      leavesItToVoters: () => this.#services?.members.reliesOnVoters() === true,
       isAnnounced: (epoch) => this.members().some((one) => isLive(one) && one.status.epoch >= epoch),
     });
     this.#control = new ControlMessages(
