@@ -115,6 +115,14 @@ function nodeTroubles(cluster: Nodes, topology: Topology, up: readonly Reachable
       (names) =>
         problem(`No reply from ${names}.`, `Check the process and the network. ${runbook("NodeDown")}`),
     ),
+    ...(topology.split?.isCanceled === false && up.length < cluster.nodes.length
+      ? [
+          warning(
+            `The split into ${topology.split.count} partitions needs every node.`,
+            'Bring them back, or run "covey split --cancel".',
+          ),
+        ]
+      : []),
     ...up.flatMap(({ name, draining, details: { waitingFor, replicasWithoutVote } }) => {
       if (draining)
         return warning(`${name} is draining.`, 'Stop it, or return it to service with "covey undrain".');

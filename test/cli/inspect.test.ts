@@ -159,3 +159,11 @@ it("covey doctor suggests splitting partitions if there are too few, and the hea
     sentence: "All 3 nodes are up and all data is available; the partitions are being split into 16.",
   });
 });
+
+it("covey doctor says that a split cannot go on while a node is down", () => {
+  const splitting = { ...TOPOLOGY, split: { count: 16, isCanceled: false, waitingFor: "" } };
+  const about = (nodes: ReturnType<typeof cluster>) =>
+    JSON.stringify(findingsOf(nodes, splitting, backupStatus()));
+  expect(about(cluster(DOWN))).toContain("The split into 16 partitions needs every node.");
+  expect(about(cluster())).not.toContain("needs every node");
+});
