@@ -34,6 +34,14 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     "a patch of the topology leaves out its removed rows",
     patch("ring/topology-patch.ts", "length: is.length", "length: Math.max(was.length, is.length)"),
   ),
+  byTopology(
+    "R16",
+    "a node publishes a partial copy of the system group",
+    patch(
+      "replication/system-group/follower.ts",
+      "if (replica.appliedIndex === 0 && all?.size !== 0) all = undefined;",
+    ),
+  ),
   byUpgrade(
     "S27",
     "a node joins although its build lacks the cluster version",
