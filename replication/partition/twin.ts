@@ -163,8 +163,11 @@ export class Twin {
   rangeChanged(before: PartitionRange, entry: Applied, batch: Mutation[]): void {
     const copy = this.#copy;
     if (copy === undefined || copy.sealedAt !== undefined) return;
-    const { depth, begin, isForced } = this.#parent.range;
-    if (depth === before.depth && begin === copy.begin) return;
+    const { depth, begin, isForced, sweep } = this.#parent.range;
+    // The parent's log may have held a sweep that was not known to be committed. The child would then have only its parent's
+    // rows, and never sweep them (L19).
+    const isTooLate = copy.begin === FORK_AGAIN && sweep === "done";
+    if (depth === before.depth && begin === copy.begin && !isTooLate) return;
     if (depth > before.depth && !isForced && this.isReadyFor(before.begin)) {
       copy.sealedAt = { index: entry.index, ballot: entry.ballot };
       batch.push(markOf(copy));
