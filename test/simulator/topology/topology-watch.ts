@@ -2,11 +2,12 @@
  * Checks these invariants while the topology changes:
  * - No topology epoch or partition epoch has two values (I11).
  * - Two configurations of a partition never have a quorum at the same time (R30).
+ * - The quorums of a partition's consecutive configurations intersect (R30).
  * - No voter set of a partition, old or new, has two nodes on one machine (S17).
  */
 import { InvariantViolation } from "../../checkers/violation.js";
 import type { Epoch, PartitionId } from "../../../core/ids.js";
-import { configurationOf, isQuorum } from "../../../ring/configuration.js";
+import { configurationOf, isQuorum, votersOf } from "../../../ring/configuration.js";
 import { encodeTopology } from "../../../ring/topology-codec.js";
 import { memberOf, type PartitionConfiguration, type Topology } from "../../../ring/topology.js";
 import type { SimulatedProcess } from "../process.js";
@@ -19,6 +20,7 @@ export class TopologyWatch {
   readonly #configurations: Map<Epoch, PartitionConfiguration>[] = [];
   /** Each node's current epoch, per partition. A node that is down keeps its last epoch. */
   readonly #epochs: Map<string, Epoch>[] = [];
+  #newest: Topology | undefined;
   /** Counts of the distinct topologies and partition configurations that took effect on any node. */
   documents = 0;
   configurations = 0;
@@ -37,6 +39,8 @@ export class TopologyWatch {
     this.#guard(() => {
       const text = Buffer.from(encodeTopology(topology)).toString();
       if (this.#sawEpoch(`document ${topology.epoch}`, text, node)) this.documents++;
+      if (this.#newest?.epoch === topology.epoch - 1) checkStep(this.#newest, topology);
+      if (topology.epoch > (this.#newest?.epoch ?? -1)) this.#newest = topology;
       for (const [partition, configuration] of topology.partitions.entries()) {
         // Ignore `target`, which can change without a new epoch.
         const { epoch, phase, replicas, next } = configuration;
@@ -86,5 +90,26 @@ export class TopologyWatch {
     } catch (error) {
       this.#world.fail(error);
     }
+  }
+}
+
+/** Checks that no quorum of `before` leaves out a whole quorum of `after`. Only an unsafe recovery may do that. */
+function checkStep(before: Topology, after: Topology): void {
+  if (before.lineage?.id !== after.lineage?.id) return;
+  for (const [partition, one] of before.partitions.entries()) {
+    const [old, next] = [configurationOf(one), configurationOf(after.partitions[partition]!)];
+    if (old.epoch === next.epoch) continue;
+    const subsets = votersOf(old).reduce<string[][]>(
+      (all, id) => all.flatMap((some) => [some, [...some, id]]),
+      [[]],
+    );
+    const apart = subsets.find(
+      (some) => isQuorum(old, (id) => some.includes(id)) && isQuorum(next, (id) => !some.includes(id)),
+    );
+    if (apart !== undefined)
+      throw new InvariantViolation(
+        "R30",
+        `epoch ${next.epoch} of partition ${partition} needs none of the former quorum ${apart.join()}`,
+      );
   }
 }
