@@ -2,6 +2,7 @@ import { defineConfig } from "vitest/config";
 import { builtModules } from "./test/harness/built-modules.js";
 import { IS_LONG } from "./test/harness/mode.js";
 import { SummaryReporter } from "./test/harness/summary-reporter.js";
+import { patchPlugins } from "./test/mutants/scripted-test.js";
 import { HEAP_FLAGS } from "./test/simulator/seeds/heap-flags.js";
 import { RELEASE } from "./test/support/release.js";
 
@@ -45,6 +46,7 @@ const cpuBound = (name: string, include: string[]) => ({
 });
 
 export default defineConfig({
+  plugins: patchPlugins(import.meta.dirname),
   test: {
     // Tests wait on conditions and must pass on machines of any speed, so these timeouts only catch hangs.
     testTimeout: 600_000,

@@ -5,6 +5,7 @@ import { CAPACITY_MUTANTS } from "./capacity-mutants.js";
 import { CATALOG_MUTANTS } from "./catalog-mutants.js";
 import knownSeeds from "./known-seeds.json" with { type: "json" };
 import { LOG_MUTANTS } from "./log-mutants.js";
+import knownTests from "./known-tests.json" with { type: "json" };
 import type { Mutant } from "./mutant.js";
 import { REQUEST_MUTANTS } from "./request-mutants.js";
 import { SPLIT_MUTANTS } from "./split-mutants.js";
@@ -15,6 +16,7 @@ import { TRANSACTION_MUTANTS } from "./transaction-mutants.js";
 import { TRANSFER_MUTANTS } from "./transfer-mutants.js";
 
 export const KNOWN_SEEDS: Readonly<Record<string, number>> = knownSeeds;
+export const KNOWN_TESTS: Readonly<Record<string, string>> = knownTests;
 
 export const ALL_MUTANTS: readonly Mutant[] = [
   ...LOG_MUTANTS,
@@ -30,4 +32,4 @@ export const ALL_MUTANTS: readonly Mutant[] = [
   ...CAPACITY_MUTANTS,
   ...BACKUP_MUTANTS,
   ...SPLIT_MUTANTS,
-].map((mutant) => ({ ...mutant, seed: KNOWN_SEEDS[mutant.name] }));
+].map((mutant) => ({ ...mutant, seed: KNOWN_SEEDS[mutant.name], test: KNOWN_TESTS[mutant.name] }));

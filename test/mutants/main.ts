@@ -1,5 +1,5 @@
 /**
- * `npm run test:long mutants [-- --seeds 1000 --from 1 --jobs 2 --only text --by log --with all]` checks that some seed catches
+ * `npm run test:long mutants [-- --seeds 1000 --from 1 --jobs 2 --only text --by log --with all]` checks that a seed or a test catches
  * every mutant. It prints the seed, the number of seeds tried and the checker. It fails if a mutant survives, or if the
  * unmodified code fails that seed too.
  */
@@ -39,9 +39,9 @@ const { range, jobs, mutants, records } = orUsage(USAGE, () => {
     range: { from: wholeNumber("--from", values.from, 0), seeds: wholeNumber("--seeds", values.seeds, 1) },
     records: values.record && other === undefined,
     jobs: wholeNumber("--jobs", values.jobs, 1),
-    // With another simulation, a mutant's known seed means nothing.
-    mutants: chosen.map(({ seed, ...mutant }) =>
-      other === undefined ? { ...mutant, seed } : { ...mutant, foundBy: other },
+    // With another simulation, a mutant's known seed and test mean nothing.
+    mutants: chosen.map(({ seed, test, ...mutant }) =>
+      other === undefined ? { ...mutant, seed, test } : { ...mutant, foundBy: other },
     ),
   };
 });
@@ -62,6 +62,11 @@ async function judge(mutant: Mutant): Promise<void> {
   if (verdict.kind === "survived") {
     survivors++;
     console.log(`SURVIVED ${range.seeds} seeds: ${label}`);
+    return;
+  }
+  if (verdict.kind === "caughtByTest") {
+    knownSeeds.delete(mutant.name);
+    console.log(`test     (${seconds} s): ${label} | ${verdict.title}`);
     return;
   }
   const { seed, failure } = verdict;

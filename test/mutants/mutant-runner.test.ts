@@ -1,9 +1,11 @@
 /** Tests that the harness behind `npm run test:long mutants` can catch a mutant. */
 import { readFile } from "node:fs/promises";
+import { Script } from "node:vm";
+import ts from "typescript";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { ALL_MUTANTS as all } from "./all-mutants.js";
 import { patched } from "./mutant.js";
-import { compile, MutantRunner } from "./mutant-runner.js";
+import { compile, MutantRunner, patchedSources, readSources } from "./mutant-runner.js";
 
 describe("bugs injected by mutation testing", () => {
   let runner: MutantRunner;
@@ -20,6 +22,22 @@ describe("bugs injected by mutation testing", () => {
     const mutant = all.find((one) => one.name === name)!;
     const verdict = await runner.judge(mutant, { from: 1, seeds: 20 });
     expect(verdict.kind === "caught" && verdict.failure.invariant).toMatch(by);
+  });
+
+  test("are caught by a named test file only if one of its tests fails", async () => {
+    const mutant = all.find(({ name }) => name === "a node that stops uses its old catalog")!;
+    const range = { from: 1, seeds: 1 };
+    const title: unknown = expect.stringContaining("stop");
+    expect(await runner.judge(mutant, range)).toEqual({ kind: "caughtByTest", title });
+    await expect(runner.judge({ ...mutant, patches: [] }, range)).rejects.toThrow("no test of");
+  });
+
+  test("leave the code free of syntax errors, such as a name that is declared twice", async () => {
+    const sources = await readSources(process.cwd());
+    const options = { module: ts.ModuleKind.CommonJS, target: ts.ScriptTarget.ES2023 };
+    for (const mutant of all)
+      for (const source of patchedSources(sources, mutant).values())
+        expect.soft(() => new Script(ts.transpile(source, options)), mutant.name).not.toThrow();
   });
 
   test("do not count as caught by a simulation run that also fails without the mutation", async () => {

@@ -10,6 +10,7 @@ import ts from "typescript";
 import { HEAP_FLAGS } from "../simulator/seeds/heap-flags.js";
 import type { SeedFailure, SeedOutcome } from "../simulator/seeds/seed-run.js";
 import { patched, type Mutant } from "./mutant.js";
+import { testThatCatches } from "./scripted-test.js";
 
 /** The folders needed to run a simulated cluster. */
 const FOLDERS = [
@@ -47,21 +48,28 @@ interface SeedRange {
  */
 type Verdict =
   | { readonly kind: "survived" }
+  | { readonly kind: "caughtByTest"; readonly title: string }
   | { readonly kind: "caught" | "productFails"; readonly seed: number; readonly failure: SeedFailure };
 
 export class MutantRunner {
+  readonly #root: string;
   readonly #directory: string;
   /** Snapshot of the sources taken by `open`. All mutants are built from it. */
   readonly #sources: Sources;
 
-  private constructor(directory: string, sources: Sources) {
+  private constructor(root: string, directory: string, sources: Sources) {
+    this.#root = root;
     this.#sources = sources;
     this.#directory = directory;
   }
 
   /** Compiles the unmodified code once. `root` is the repository root. */
   static async open(root: string): Promise<MutantRunner> {
-    const runner = new MutantRunner(await mkdtemp(join(tmpdir(), "covey-mutants-")), await readSources(root));
+    const runner = new MutantRunner(
+      root,
+      await mkdtemp(join(tmpdir(), "covey-mutants-")),
+      await readSources(root),
+    );
     await symlink(join(root, "node_modules"), join(runner.#directory, "node_modules"));
     for (const [path, source] of runner.#sources) await compile(runner.original, path, source);
     // core/version.ts imports the manifest.
@@ -80,13 +88,15 @@ export class MutantRunner {
 
   /**
    * Runs seeds against a mutant until one fails. The mutant counts as caught only if the unmodified code passes that
-   * same seed. Throws if a patch does not apply.
+   * same seed. Throws if a patch does not apply, or if the mutant's test does not tell it from the unmodified code.
    */
   async judge(mutant: Mutant, range: SeedRange): Promise<Verdict> {
     const directory = await this.#make(mutant);
-    const ranges = mutant.seed === undefined ? [range] : [{ from: mutant.seed, seeds: 1 }, range];
-    let outcome: SeedOutcome | undefined;
-    for (const seeds of ranges) outcome ??= await this.firstFailure(directory, seeds, mutant.foundBy);
+    const tried = (seeds: SeedRange) => this.firstFailure(directory, seeds, mutant.foundBy);
+    let outcome = mutant.seed === undefined ? undefined : await tried({ from: mutant.seed, seeds: 1 });
+    if (outcome === undefined && mutant.test !== undefined)
+      return { kind: "caughtByTest", title: await testThatCatches(this.#root, mutant.test, mutant.patches) };
+    outcome ??= await tried(range);
     if (outcome?.failure === undefined) return { kind: "survived" };
     const { seed, failure } = outcome;
     const control = await this.firstFailure(this.original, { from: seed, seeds: 1 }, mutant.foundBy);

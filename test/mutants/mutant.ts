@@ -23,6 +23,11 @@ export interface Mutant {
   /** The simulation (or the explorer) that should catch this mutant. */
   readonly foundBy: Simulation | "explorer";
   /**
+   * From known-tests.json, for mutants that only one in hundreds of seeds catches: a test file that scripts the rare race. It is
+   * run if there is no known seed that works, in place of the range of seeds.
+   */
+  readonly test?: string | undefined;
+  /**
    * From known-seeds.json, for mutants that few seeds catch. It is tried first. If it no longer works because the
    * simulation has changed, the runner falls back to the usual range of seeds.
    */

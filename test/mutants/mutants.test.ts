@@ -1,6 +1,7 @@
 /** Checks only that every patch still applies. `npm run test:long mutants` runs the mutants. */
+import { existsSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { ALL_MUTANTS as all, KNOWN_SEEDS } from "./all-mutants.js";
+import { ALL_MUTANTS as all, KNOWN_SEEDS, KNOWN_TESTS } from "./all-mutants.js";
 import { patched } from "./mutant.js";
 import { patchedSources, readSources } from "./mutant-runner.js";
 
@@ -11,8 +12,11 @@ describe("the patches that inject bugs for mutation testing", () => {
     expect(patchedSources(sources, mutant).size).toBeGreaterThan(0);
   });
 
-  test("include every bug named in the list of simulator seeds that are known to catch a bug", () => {
-    expect(all.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(KNOWN_SEEDS)));
+  test("include every bug named in the lists of simulator seeds and test files that are known to catch a bug", () => {
+    expect(all.map(({ name }) => name)).toEqual(
+      expect.arrayContaining(Object.keys({ ...KNOWN_SEEDS, ...KNOWN_TESTS })),
+    );
+    expect(Object.values(KNOWN_TESTS).filter((file) => !existsSync(file))).toEqual([]);
   });
 
   test("are rejected unless the text to replace occurs exactly once in the source file", () => {

@@ -174,6 +174,11 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
     ),
   ),
   mutant(
+    "L19",
+    "a child is forked again from a parent that has finished its sweep",
+    patch(TWIN, " && !isTooLate"),
+  ),
+  mutant(
     "L20",
     "a topology lists its seals before the first split",
     patch("ring/topology-codec.ts", "topology.sealTimes.length > 0 && "),

@@ -119,8 +119,8 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     patch(
       TOPOLOGY,
       "    this.#options.onChange(topology, before);",
-      `    const { self, store } = this.#options;
-    for (const [partition, { phase, replicas, next }] of topology.partitions.entries()) {
+      `    for (const [partition, { phase, replicas, next }] of topology.partitions.entries()) {
+      const { self, store } = this.#options;
       const goes = phase === "joint" && replicas.includes(self) && next?.includes(self) === false;
       if (goes) void store.write([{ family: partition, key: Uint8Array.of(0), end: Uint8Array.of(0xff) }], { sync: "always" });
     }

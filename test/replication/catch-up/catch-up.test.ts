@@ -559,3 +559,34 @@ describe("a replica that may not vote until it gets a snapshot with a higher bal
     );
   });
 });
+
+it("two lagging replicas that a move names as its sources do not copy from each other (S26)", async () => {
+  const world = new World(1);
+  const cluster = new ReplicaCluster(world, {
+    nodeCount: 5,
+    partitionCount: 1,
+    replicationFactor: 5,
+    settings: SHORT_LOG,
+  });
+  const lagging = cluster.nodes.slice(3);
+  const sources = lagging.map(({ nodeId }) => nodeId);
+  cluster.configurations = cluster.configurations.with(0, { ...cluster.configurations[0]!, sources });
+  await cluster.start();
+  for (const node of lagging) node.crash({ powerCut: false });
+  const { driver } = cluster.nodes[0]!;
+  for (let value = 0; value < 40; value++)
+    await world.within(8_000, driver.write(0, encodeCommand({ kind: "put", key: `k${value}`, value }), {}));
+  await world.run(world.nowMs + 4_000);
+
+  const { commitIndex } = driver.replicaOf(0)!.consensus;
+  const sourceLags = new Set<number>();
+  cluster.network.tap = (_from, to, { kind }): void => {
+    if (kind === "transferRequest")
+      sourceLags.add(commitIndex - cluster.nodeOf(to).driver.replicaOf(0)!.consensus.commitIndex);
+  };
+  for (const node of lagging) void node.start();
+  await world.run(world.nowMs + 20_000);
+  expect([...sourceLags]).toEqual([0]);
+  for (const node of lagging)
+    expect(node.driver.replicaOf(0)!.visibleIndex).toBe(driver.replicaOf(0)!.visibleIndex);
+});
