@@ -118,7 +118,7 @@ export class TransactionWrite {
     const record = this.#record;
     // Only the decider stores the commit, but both halves keep it when the decider splits (L5).
     if (record?.kind === "committed") return resultOnly(committedResult(record, hash));
-    // This is no duplicate, even if the attempt is the same. Wait until the recovery job has dropped it.
+    // Do not mistake the parent's prepare for a duplicate of this one. Wait for the recovery job to drop it.
     if (record !== undefined && this.#isInherited(record)) return TOO_EARLY;
     if (isDecider) {
       const refusal = this.#draft.get(refusalKey(operationId));
@@ -240,7 +240,7 @@ export class TransactionWrite {
     return logged(effects, { kind: "refused", reasons });
   }
 
-  /** Whether the prepare is the parent's. A child that is forked again gets a copy of those, which it may only drop (L19). */
+  /** Whether the prepare was copied from the parent when this partition was forked again. It must never be applied here (L19). */
   #isInherited({ items }: PreparedRecord): boolean {
     const { range } = this.#context;
     return range.depth > 0 && items.some(({ key }) => isForeign(key, range));

@@ -35,12 +35,12 @@ export class MemberView implements RingView {
     return this.#options.clock.monotonicMs() - this.#startedMs;
   }
 
-  /** Whether gossip may not have found all live members yet. */
+  /** True just after startup, while gossip may still be discovering members. */
   get isDiscovering(): boolean {
     return this.uptimeMs < DISCOVERY_MS;
   }
 
-  /** Whether a member relies on the system group's voters to exchange news with those that are not its neighbors (S19). */
+  /** Whether a member talks only to its neighbors, and relies on the system group's voters to reach the rest (S19). */
   reliesOnVoters(nodeId = this.#options.self): boolean {
     const { neighbors, topology } = this.#options;
     return neighbors() !== undefined && !topology().voters.includes(nodeId);

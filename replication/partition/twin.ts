@@ -164,8 +164,8 @@ export class Twin {
     const copy = this.#copy;
     if (copy === undefined || copy.sealedAt !== undefined) return;
     const { depth, begin, isForced, sweep } = this.#parent.range;
-    // The parent's log may have held a sweep that was not known to be committed. The child would then have only its parent's
-    // rows, and never sweep them (L19).
+    // After a recovery, the parent may commit a pending sweep during the copy. Give up then, or the child would hold only the
+    // parent's rows and never delete them (L19).
     const isTooLate = copy.begin === FORK_AGAIN && sweep === "done";
     if (depth === before.depth && begin === copy.begin && !isTooLate) return;
     if (depth > before.depth && !isForced && this.isReadyFor(before.begin)) {

@@ -39,7 +39,7 @@ const { range, jobs, mutants, records } = orUsage(USAGE, () => {
     range: { from: wholeNumber("--from", values.from, 0), seeds: wholeNumber("--seeds", values.seeds, 1) },
     records: values.record && other === undefined,
     jobs: wholeNumber("--jobs", values.jobs, 1),
-    // With another simulation, a mutant's known seed and test mean nothing.
+    // --with searches another simulation, so it ignores known seeds and tests.
     mutants: chosen.map(({ seed, test, ...mutant }) =>
       other === undefined ? { ...mutant, seed, test } : { ...mutant, foundBy: other },
     ),

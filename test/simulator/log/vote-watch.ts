@@ -1,5 +1,5 @@
 /**
- * Checks that a voter stands by what it has told others, also after a restart. A broken vote loses data only if a rare race
+ * Checks that a voter remembers its promises and entries, even after a restart. Forgetting one loses data only if a rare race
  * follows, so the checks of the history would need hundreds of seeds to notice it.
  */
 import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../../core/ballot.js";
@@ -16,14 +16,14 @@ interface Votes {
   accepted: { readonly ballot: Ballot; readonly matchIndex: LogIndex };
   /** The last committed entry that others count on this node to have. */
   heldTo: LogIndex;
-  /** The last ballot that the node has led with, and in which run of its process. */
+  /** The last ballot that the node used as leader, and the process run that used it. */
   led?: { readonly ballot: Ballot; readonly life: number };
 }
 
 export class VoteWatch extends Watch {
   readonly #votes = new Map<string, Votes>();
 
-  /** Call it for every message that a node sends. */
+  /** Call this for every message that a node sends. */
   sent(node: SimulatedProcess, message: Envelope["message"]): void {
     if (message.kind !== "promised" && message.kind !== "accept" && message.kind !== "accepted") return;
     const { partition, ballot } = message;
@@ -40,7 +40,7 @@ export class VoteWatch extends Watch {
       votes.led = { ballot, life: node.life };
     } else if (message.granted && ballot.round > 0) {
       votes.promised = ballot;
-      // A voter with a damaged last record may lack entries, because it checks that the candidate has them (R39).
+      // A voter with a damaged last record is exempt: it only votes for candidates that have the missing entries (R39).
       if (consensus.lastIndex < votes.heldTo && !consensus.isRecoveringTail)
         this.#fail("R16", `${node.name} votes in partition ${partition} without entry ${votes.heldTo}`);
     }

@@ -93,7 +93,7 @@ export class TopologyWatch {
   }
 }
 
-/** Checks that no quorum of `before` leaves out a whole quorum of `after`. Only an unsafe recovery may do that. */
+/** Checks that every quorum of `before` overlaps every quorum of `after`, except across an unsafe recovery. */
 function checkStep(before: Topology, after: Topology): void {
   if (before.lineage?.id !== after.lineage?.id) return;
   for (const [partition, one] of before.partitions.entries()) {
