@@ -186,7 +186,10 @@ export function initialTopology(inputs: TopologyInputs): Topology {
  * Returns the number of system group voters for these members. It is odd, and enough to survive as many losses as the
  * partitions do. It is also 5 if the members are on so many machines that losing 2 is likely.
  */
-export function voterCountFor(members: readonly MemberDescription[], replicationFactor: number): number {
+export function voterCountFor(
+  members: readonly Pick<MemberDescription, "machine">[],
+  replicationFactor: number,
+): number {
   const machines = machineCountOf(members);
   const tolerated = toleratedLosses(Math.min(machines, Math.max(replicationFactor, machines < 7 ? 3 : 5)));
   return 2 * tolerated + 1;

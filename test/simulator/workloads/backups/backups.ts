@@ -18,6 +18,7 @@ import { checkLedger, checkPoints, checkRealTime, checkSeconds } from "./point-c
 import { PointReaders } from "./point-readers.js";
 import { NEVER_ABORTED, onAnyNode, type RunContext } from "./run-context.js";
 import { slowArchiving } from "./slow-archiving.js";
+import { voterCountFor } from "../../../../ring/topology.js";
 
 const POLL_MS = 250;
 /** How far the clocks of the system group's other voters are from the middle one. */
@@ -83,10 +84,14 @@ class Backups implements Workload {
   /** All clocks run at the true rate, and only the middle one of the system group's voters is right. */
   #skewClocks(): void {
     const { nodes } = this.#run.cluster;
-    const voters = shuffle(this.#random, nodes.slice(0, 3));
+    const machines = nodes.map((_, i) => ({ machine: `${i}` }));
+    const count = voterCountFor(machines, this.#run.plan.shape.replicationFactor);
+    const voters = shuffle(this.#random, nodes.slice(0, count));
+    const middle = (count - 1) / 2;
     for (const node of nodes) {
       node.skew.rate = 1;
-      node.skew.wallOffsetMs = Math.sign(voters.indexOf(node) - 1) * nextBetween(this.#random, 0, SKEW_MS);
+      node.skew.wallOffsetMs =
+        Math.sign(voters.indexOf(node) - middle) * nextBetween(this.#random, 0, SKEW_MS);
     }
   }
 
