@@ -2,7 +2,6 @@
 import { caughtBy, patch, type Mutant } from "./mutant.js";
 
 const ITEM_WRITE = "database/replica/item-write.ts";
-const FILL_WRITE = "database/replica/backfill-write.ts";
 const FEED_WRITE = "database/replica/feed-write.ts";
 const CHANGES = "database/replica/apply-change.ts";
 const FEEDER = "database/jobs/feed/feeder.ts";
@@ -151,7 +150,11 @@ export const DERIVED_DATA_MUTANTS: readonly Mutant[] = [
   mutant(
     "X9",
     "an index is filled from items without the writes to them that are under way",
-    patch(FILL_WRITE, "    keys,\n", "    keys,\n    isFill: true,\n"),
+    patch(
+      "database/machine.ts",
+      "evaluate: (context) => this.#splits",
+      'isFill: command.kind === "backfill", evaluate: (context) => this.#splits',
+    ),
     patch(
       PIPELINE,
       "const pending = this.#overlay.get(mapKey);\n      if (pending !== undefined) {",

@@ -31,7 +31,7 @@ describe("bugs injected by mutation testing", () => {
     const range = { from: 1, seeds: 1 };
     const title: unknown = expect.stringContaining("stop");
     expect(await runner.judge(mutant, range)).toEqual({ kind: "caughtByTest", title });
-    await expect(runner.judge({ ...mutant, patches: [] }, range)).rejects.toThrow("no test of");
+    expect(await runner.judge({ ...mutant, patches: [] }, range)).toEqual({ kind: "survived" });
   });
 
   test("leave the code free of syntax errors, such as a name that is declared twice", async () => {

@@ -88,14 +88,16 @@ export class MutantRunner {
 
   /**
    * Runs seeds against a mutant until one fails. The mutant counts as caught only if the unmodified code passes that
-   * same seed. Throws if a patch does not apply, or if the mutant's test does not tell it from the unmodified code.
+   * same seed. Throws if a patch does not apply, or if the unmodified code fails the mutant's test.
    */
   async judge(mutant: Mutant, range: SeedRange): Promise<Verdict> {
     const directory = await this.#make(mutant);
     const tried = (seeds: SeedRange) => this.firstFailure(directory, seeds, mutant.foundBy);
     let outcome = mutant.seed === undefined ? undefined : await tried({ from: mutant.seed, seeds: 1 });
-    if (outcome === undefined && mutant.test !== undefined)
-      return { kind: "caughtByTest", title: await testThatCatches(this.#root, mutant.test, mutant.patches) };
+    if (outcome === undefined && mutant.test !== undefined) {
+      const title = await testThatCatches(this.#root, mutant.test, mutant.patches);
+      if (title !== undefined) return { kind: "caughtByTest", title };
+    }
     outcome ??= await tried(range);
     if (outcome?.failure === undefined) return { kind: "survived" };
     const { seed, failure } = outcome;

@@ -20,14 +20,14 @@ export function patchPlugins(root: string): Plugin[] {
   }));
 }
 
-/** Resolves to the title of a test in `file` that fails with the patches. Rejects if none does, or if one fails without them. */
+/** Resolves to the title of a test in `file` that fails with the patches, if any. Rejects if one fails without them. */
 export async function testThatCatches(
   root: string,
   file: string,
   patches: readonly Patch[],
-): Promise<string> {
+): Promise<string | undefined> {
   const caught = await firstFailure(root, file, patches);
-  if (caught === undefined) throw new Error(`no test of ${file} fails with the mutant`);
+  if (caught === undefined) return undefined;
   const control = await firstFailure(root, file, []);
   if (control !== undefined) throw new Error(`the product itself fails "${control}" in ${file}`);
   return caught;

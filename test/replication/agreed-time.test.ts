@@ -25,3 +25,12 @@ it("a node estimates a peer's clock from its least delayed time report of the la
   expect(time.precise(configuration)).toBeUndefined();
   expect([300, 1, 200, 100, 400].map(hear)).toEqual([5_300, 5_001, 5_001, 5_001, 5_100]);
 });
+
+it("a node whose clock is ahead of the others uses the time that a majority has reached (X16)", () => {
+  const clock = new ManualClock();
+  const time = new AgreedTime("self", clock);
+  time.heard("middle", clock.wallMs() - 5_000);
+  time.heard("slow", clock.wallMs() - 60_000);
+  const configuration = { epoch: 1, voters: [["self", "middle", "slow"]], learners: [] };
+  expect(time.of(configuration)).toBe(clock.wallMs() - 5_000);
+});

@@ -136,6 +136,12 @@ describe("a node whose data directory is banned from the cluster", () => {
     expect(events(swimOf().receive(packetFrom(recordOf(3), refusal), responseOf(PEER), 0))).toEqual([]);
   });
 
+  test("knows that a seed refused it, even if it had asked that node as an ordinary member", () => {
+    const refusal = { kind: "refusal", reason: "storeFenced", holder: PEER } as const;
+    const effects = swimOf().receive(packetFrom(PEER, refusal), { ...responseOf(PEER), isSeed: true }, 0);
+    expect(events(effects)).toMatchObject([{ kind: "storeFenced", refusedSelf: true, bySeed: true }]);
+  });
+
   test("never removes itself from its own member list", () => {
     const swim = swimOf();
     swim.setFencedStores(new Set([SELF.storeId]), 0);
