@@ -44,6 +44,7 @@ const TRAITS: Readonly<Record<string, Traits>> = {
   GetItem: { effect: "read", key: "Key" },
   Query: { effect: "read", key: "KeyConditionExpression" },
   Scan: { effect: "read" },
+  SearchVectors: { effect: "read" },
   BatchGetItem: { effect: "read" },
   TransactGetItems: { effect: "read" },
   DescribeTable: { effect: "read" },

@@ -46,6 +46,7 @@ import { Transactions, type TransactionsOptions } from "./transactions/transacti
 import { checkConstraints } from "./validation/constraint-check.js";
 import { tableNameOf } from "./validation/table-name.js";
 import { checkAttributeTypes, checkTypes } from "./validation/type-check.js";
+import type { VectorCache } from "./vectors/vector-cache.js";
 
 export interface DatabaseDependencies {
   readonly partitions: PartitionRouter;
@@ -53,6 +54,8 @@ export interface DatabaseDependencies {
   readonly local: LocalPartitions & CachedPartitions;
   /** Shared with this node's state machine. */
   readonly tables: TableCatalog;
+  /** Shared with the state machine too. */
+  readonly vectors: VectorCache;
   /** Returns the topology epoch of the last unsafe recovery. Defaults to 0, meaning there has been none. */
   readonly lastRecovery?: () => Epoch;
   /** Whether this node is the first live node in the partition's replica list. Defaults to true. */
@@ -184,6 +187,8 @@ class Coordinator implements DatabaseWithJobs {
       lastRecovery,
       transactions: this.#transactions,
       synchronousIndexes: new SynchronousIndexes(partitions, clock, indexes),
+      vectors: dependencies.vectors,
+      clusterVersion: dependencies.backup.clusterVersion,
       meter,
       capacity: this.capacity,
       traffic,

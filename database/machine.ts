@@ -15,6 +15,7 @@ import type {
   WriteContext,
 } from "../replication/machine.js";
 import { TimeSlice } from "../replication/time-slice.js";
+import { encodeCandidates } from "./commands/candidates-request.js";
 import { encodeClockState, encodeOpenedPage } from "./commands/change-commands.js";
 import {
   decodeReadRequest,
@@ -64,6 +65,8 @@ import type { ParticipantInputs } from "./replica/transaction-participant.js";
 import { participantWrite } from "./replica/transaction-steps.js";
 import { resealWrite } from "./sealing/reseal-write.js";
 import type { TableLookup } from "./tables/table-catalog.js";
+import { readCandidates, type CandidateServices } from "./vectors/candidates-read.js";
+import type { VectorCache } from "./vectors/vector-cache.js";
 
 const NOTHING_WRITTEN: Written = {
   kind: "written",
@@ -84,7 +87,8 @@ const AS_READ: TimeBounds = { earliest: (readingMs) => readingMs, latest: (readi
 
 export interface MachineDependencies {
   readonly tables: TableLookup;
-  /** Used only to spread expensive reads over several turns of the event loop. */
+  readonly vectors: VectorCache;
+  /** Used only to spread expensive reads over several turns of the event loop, and to end them in time. */
   readonly clock: Clock;
   /**
    * The outboxes of the partitions that this node leads. If absent, a backlog never causes writes to be refused, and
@@ -114,12 +118,14 @@ class DatabaseMachine implements PartitionMachine {
   readonly #slice: TimeSlice;
   readonly #outboxes: MachineDependencies["outboxes"];
   readonly #services: ParticipantInputs;
+  readonly #search: CandidateServices;
   readonly #splits: SplitWrites;
   readonly #expiryLeadMs: () => number;
   readonly #time: () => TimeBounds;
 
   constructor({
     tables,
+    vectors,
     clock,
     outboxes,
     replicaOf = () => undefined,
@@ -133,6 +139,7 @@ class DatabaseMachine implements PartitionMachine {
     this.#expiryLeadMs = expiryLeadMs ?? (() => 0);
     this.#tables = tables;
     this.#slice = new TimeSlice(clock);
+    this.#search = { tables, vectors, clock };
     this.#outboxes = outboxes;
     this.#splits = new SplitWrites({
       clock,
@@ -203,6 +210,8 @@ class DatabaseMachine implements PartitionMachine {
         return await readStoredItems(request, view, this.#tables, this.#slice);
       case "page":
         return encodePage(await readPage(request, view, this.#tables, this.#slice));
+      case "candidates":
+        return encodeCandidates(await readCandidates(request, allRows, this.#search));
       case "statistics":
         return await readStatistics(request, view);
       case "sizes":

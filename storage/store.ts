@@ -45,6 +45,8 @@ export interface Range {
   readonly reverse?: boolean;
   /** Maximum number of rows. */
   readonly limit: number;
+  /** Keeps the rows out of the row cache, where they would displace rows that clients use. Default false. */
+  readonly bypassesCache?: boolean;
 }
 
 export interface Row {

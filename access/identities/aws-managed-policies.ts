@@ -19,6 +19,7 @@ const READ_TABLES = [
   "PartiQLSelect",
   "Query",
   "Scan",
+  "SearchVectors",
 ];
 const READ_STREAMS = ["DescribeStream", "GetRecords", "GetShardIterator", "ListStreams"];
 

@@ -40,11 +40,19 @@ function* gaps({ isDeny, conditions, coversAction }: Statement): Generator<strin
   const covered = (names: readonly string[]): string =>
     names.filter((name) => coversAction(`dynamodb:${name}`)).join(", ");
   const restricts = (key: string): boolean => conditions.some((condition) => condition.key === key);
+  const passesWithoutKeys = (some: readonly Condition[]): boolean =>
+    some.length > 0 && some.every((one) => one.holdsWhenAbsent) !== isDeny;
 
   const onKeys = conditions.filter(({ key }) => PARTITION_KEYS.test(key));
-  const keyless = covered(["Scan", "GetRecords"]);
-  if (keyless !== "" && onKeys.length > 0 && onKeys.every((one) => one.holdsWhenAbsent) !== isDeny) {
+  const keyless = covered(["Scan", "SearchVectors", "GetRecords"]);
+  if (keyless !== "" && passesWithoutKeys(onKeys)) {
     yield `the condition on partition keys does not restrict ${keyless}, which can read every item`;
+  }
+  const onAttributes = conditions.filter(
+    ({ key }) => key === "dynamodb:attributes" || key === "dynamodb:select",
+  );
+  if (coversAction("dynamodb:SearchVectors") && passesWithoutKeys(onAttributes)) {
+    yield "the condition on attributes does not restrict SearchVectors, which can return all that its index projects";
   }
   if (!restricts("dynamodb:attributes")) return;
   if (covered(READS) !== "" && !restricts("dynamodb:select")) {

@@ -23,6 +23,7 @@ import { MemoryStore } from "../../test/support/memory-store.js";
 import { LocalPartitions, LocalSystemGroup } from "../../test/support/single-node.js";
 import { NO_LOG } from "../../test/support/no-log.js";
 import { backupDependencies } from "../../test/support/backup-dependencies.js";
+import { vectorCacheOf } from "../../test/support/vector-cache.js";
 
 const ITEMS = 10_000;
 const ROWS_PER_QUERY = 10;
@@ -44,11 +45,13 @@ const store = new CachedStore(new MemoryStore({ partitionCount: 128 }), {
   budgetBytes: 128 * 1024 * 1024,
   layout: CACHED_KEYS,
 });
-const partitions = new LocalPartitions(store, createMachine({ tables, clock }), clock);
+const vectors = vectorCacheOf(store, tables, clock);
+const partitions = new LocalPartitions(store, createMachine({ tables, vectors, clock }), clock);
 const database = createDatabase({
   backup: backupDependencies(group),
   partitions,
   local: partitions,
+  vectors,
   tables,
   clock,
   background: new Background({ clock }),

@@ -59,7 +59,11 @@ export function findingsOf(cluster: Nodes, topology: Topology, backups: BackupSt
       up.flatMap(diskTroubles),
       `The fullest disk is ${formatPercent(Math.max(...up.map(diskShare)))} full.`,
     ],
-    ["limits", limitTroubles(up), "Memory and the limit on open files are sufficient."],
+    [
+      "limits",
+      [...limitTroubles(up), ...up.flatMap(vectorTroubles)],
+      "Memory and the limit on open files are sufficient.",
+    ],
     [
       "versions",
       upgrade.stage === "none" ? [] : [{ level: "warning", message: upgrade.sentence }],
@@ -164,6 +168,16 @@ function clockTroubles(nodes: readonly Reachable[]): Trouble[] {
       `Synchronize it with NTP. ${runbook("ClocksDiffer")}`,
     );
   });
+}
+
+function vectorTroubles({ name, details }: Reachable): Trouble[] {
+  if (details.lacksVectorMemory !== true) return [];
+  return [
+    warning(
+      `The vectors that ${name} searches do not fit in its memory.`,
+      `Raise vectorMemory. ${runbook("VectorMemoryFull")}`,
+    ),
+  ];
 }
 
 function stepTroubles(nodes: readonly Reachable[]): Trouble[] {

@@ -7,7 +7,11 @@ import type { Comparator } from "./tokens.js";
 /** Maximum number of comparators, logical keywords, arithmetic operators and function calls. */
 export const OPERATORS_MAX = 300;
 
-export type ConditionKind = "ConditionExpression" | "FilterExpression" | "KeyConditionExpression";
+export type ConditionKind =
+  | "ConditionExpression"
+  | "FilterExpression"
+  | "KeyConditionExpression"
+  | "SearchConditionExpression";
 export type ExpressionKind = ConditionKind | "UpdateExpression" | "ProjectionExpression";
 
 /** A literal name, a list index, or an alias such as `#name`. A path never starts with an index. */

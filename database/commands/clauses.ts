@@ -7,6 +7,7 @@
  */
 import type { AttributeValue } from "../../core/items/attribute-value.js";
 import { MalformedRecordError, type ByteReader, type ByteWriter } from "../../core/byte-writer.js";
+import type { ConditionKind } from "../../core/expressions/syntax.js";
 import {
   bindCondition,
   bindProjection,
@@ -98,10 +99,7 @@ export interface BoundClauses {
 const NOTHING_BOUND: BoundClauses = Object.freeze({});
 
 /** Binds clauses that the coordinator has already validated. `kind` says how to parse the text in `condition`. */
-export function bindTrusted(
-  clauses: Clauses,
-  kind: "ConditionExpression" | "FilterExpression",
-): BoundClauses {
+export function bindTrusted(clauses: Clauses, kind: ConditionKind): BoundClauses {
   const { condition, update, projection } = clauses;
   if (!condition && !update && !projection) return NOTHING_BOUND;
   const substitutions = Substitutions.trusted(clauses.names, clauses.values);
@@ -114,7 +112,7 @@ export function bindTrusted(
 
 export function bindConditionClause(
   clause: ConditionClause,
-  kind: "ConditionExpression" | "FilterExpression",
+  kind: ConditionKind,
   substitutions: Substitutions,
 ): BoundCondition {
   switch (clause.kind) {

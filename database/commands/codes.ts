@@ -38,6 +38,7 @@ export const ReadCode = uniqueCodes({
   changes: 11,
   items: 12,
   otherHalf: 13,
+  candidates: 14,
 });
 export type ReadCode = (typeof ReadCode)[keyof typeof ReadCode];
 

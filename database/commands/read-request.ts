@@ -10,10 +10,16 @@
  *     derived     table id, index id: returns its backfill record (backfill-record.ts) and statistics
  *     delivery    item keys: waits until their global index rows have been delivered
  *     clock, changes, items   see change-commands.ts
+ *     candidates  see candidates-request.ts
  *     otherHalf   see split-commands.ts
  *     inspect, record, claim  see transaction-read.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
+import {
+  encodeCandidatesRequest,
+  readCandidatesRequest,
+  type CandidatesRequest,
+} from "./candidates-request.js";
 import {
   encodeArchiveRead,
   readChangesRequest,
@@ -104,6 +110,7 @@ export type ReadRequest =
   | KeysRequest
   | DerivedReadRequest
   | DeliveryRequest
+  | CandidatesRequest
   | OtherHalfRequest
   | ArchiveRead
   | TransactionRead
@@ -169,6 +176,8 @@ export function encodeReadRequest(request: ReadRequest): Uint8Array {
       for (const key of request.keys) writer.bytes(key);
       return writer.finish();
     }
+    case "candidates":
+      return encodeCandidatesRequest(request);
     case "otherHalf":
       return encodeOtherHalf(request);
     case "clock":
@@ -226,6 +235,8 @@ export function decodeReadRequest(bytes: Uint8Array): ReadRequest {
       return { kind: "derived", tableId: reader.uint32(), derivedId: reader.varint() };
     case ReadCode.delivery:
       return { kind: "delivery", keys: Array.from({ length: reader.count() }, () => reader.bytes()) };
+    case ReadCode.candidates:
+      return readCandidatesRequest(reader);
     case ReadCode.otherHalf:
       return { kind: "otherHalf", gte: reader.bytes() };
     case ReadCode.clock:

@@ -2,7 +2,7 @@
  * Wire format of write results. The result is stored in the replicated log entry, so a retry gets the same result.
  *
  *     written          0, old size + 1 or 0, new size + 1 or 0, collection bytes + 1 or 0,
- *                      index count, (index id, units) …, attributes JSON (empty: none)
+ *                      index count, (index id, units, vector bytes if units is 0) …, attributes JSON (empty: none)
  *     conditionFailed  1, old size + 1 or 0, item JSON (empty: none)
  *     refused          2, error code, message, details as JSON (empty: none)
  */
@@ -13,7 +13,10 @@ import { decodeItem } from "../../core/items/item-codec.js";
 /** Write units consumed by one local or global index. */
 export interface IndexUnits {
   readonly indexId: number;
+  /** For a write, this is 0 exactly if the index is a vector index. */
   readonly units: number;
+  /** What a vector index consumes instead of units. */
+  readonly vectorBytes?: number;
 }
 
 export interface Written {
@@ -55,7 +58,10 @@ export function encodeWriteResult(result: WriteResult): Uint8Array {
         .varint(orZero(result.newSize))
         .varint(orZero(result.collectionBytes))
         .varint(result.indexUnits.length);
-      for (const { indexId, units } of result.indexUnits) writer.varint(indexId).varint(units);
+      for (const { indexId, units, vectorBytes = 0 } of result.indexUnits) {
+        writer.varint(indexId).varint(units);
+        if (units === 0) writer.varint(vectorBytes);
+      }
       return writer.bytes(result.attributes ?? NO_BYTES).finish();
     }
     case "conditionFailed":
@@ -84,10 +90,7 @@ export function decodeWriteResult(bytes: Uint8Array): WriteResult {
         oldSize: orUndefined(reader.varint()),
         newSize: orUndefined(reader.varint()),
         collectionBytes: orUndefined(reader.varint()),
-        indexUnits: Array.from({ length: reader.count() }, () => ({
-          indexId: reader.varint(),
-          units: reader.varint(),
-        })),
+        indexUnits: Array.from({ length: reader.count() }, () => readIndexUnits(reader)),
         attributes: nonEmpty(reader.bytes()),
       };
     case Code.conditionFailed:
@@ -122,6 +125,11 @@ export function expectWritten(result: WriteResult): Written {
         ...(result.details && { details: result.details }),
       });
   }
+}
+
+function readIndexUnits(reader: ByteReader): IndexUnits {
+  const [indexId, units] = [reader.varint(), reader.varint()];
+  return units === 0 ? { indexId, units, vectorBytes: reader.varint() } : { indexId, units };
 }
 
 function detailsOf(json: string): { readonly details?: Readonly<Record<string, unknown>> } {

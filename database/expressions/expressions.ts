@@ -6,7 +6,13 @@ export { parseCondition, parseKeyCondition, parseProjection, parseUpdate } from 
 export { Substitutions } from "./substitutions.js";
 export type { Path } from "./path.js";
 export { bindCondition } from "./condition-binder.js";
-export { evaluateCondition, type BoundCondition } from "./condition.js";
+export {
+  evaluateCondition,
+  type BoundCondition,
+  type BoundOperand,
+  type Condition,
+  type Predicate,
+} from "./condition.js";
 export { bindUpdate } from "./update-binder.js";
 export { applyUpdate, type BoundUpdate, type Updated, type UpdateValue } from "./update.js";
 export { bindProjection, project, type BoundProjection } from "./projection.js";

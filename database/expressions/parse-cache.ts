@@ -47,16 +47,14 @@ export class ParseCache<T> {
 const conditions: Readonly<Record<ConditionKind, ParseCache<ConditionExpression>>> = {
   ConditionExpression: new ParseCache((text) => parseConditionText(text, "ConditionExpression")),
   FilterExpression: new ParseCache((text) => parseConditionText(text, "FilterExpression")),
+  SearchConditionExpression: new ParseCache((text) => parseConditionText(text, "SearchConditionExpression")),
   KeyConditionExpression: new ParseCache((text) => parseConditionText(text, "KeyConditionExpression")),
 };
 const updates = new ParseCache<UpdateExpression>(parseUpdateText);
 const projections = new ParseCache<ProjectionExpression>(parseProjectionText);
 
 /** This and the parse functions below throw ValidationException with the message `Invalid <kind>: …`. */
-export function parseCondition(
-  text: string,
-  kind: "ConditionExpression" | "FilterExpression",
-): ConditionExpression {
+export function parseCondition(text: string, kind: ConditionKind): ConditionExpression {
   return conditions[kind].get(text);
 }
 

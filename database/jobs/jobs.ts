@@ -37,6 +37,7 @@ import { TableSweeper } from "./table-sweeper.js";
 import { TimeKeeper } from "./time-keeper.js";
 import { TransactionRecovery, type TransactionRecoveryOptions } from "./transaction-recovery.js";
 import { TransactionSweeper } from "./transaction-sweeper.js";
+import { VectorLoader, type VectorLoaderOptions } from "./vector-loader.js";
 
 const EXPIRE_POLL_MS = 20;
 
@@ -45,6 +46,7 @@ export type JobsOptions = BacklogBoundOptions &
   FeedDriverOptions &
   IndexRepairOptions &
   KeyRotationOptions &
+  VectorLoaderOptions &
   TransactionRecoveryOptions & { readonly backup: BackupServices; readonly newUuid: () => string };
 
 export class Jobs {
@@ -77,6 +79,7 @@ export class Jobs {
     this.#add(new TransactionRecovery(options));
     this.#add(new TransactionSweeper(options));
     this.#add(new SplitSweeper(options));
+    this.#add(new VectorLoader(options));
     this.#add(new ArchiveKeeper(options));
     this.#add(new ArchiveRounds(options));
     this.#add(new ArchiveGarbage(options));

@@ -39,6 +39,7 @@ import { query } from "./items/query.js";
 import { restoreTableFromBackup } from "./backups/restore-table-from-backup.js";
 import { restoreTableToPointInTime } from "./backups/restore-table-to-point-in-time.js";
 import { scan } from "./items/scan.js";
+import { searchVectors } from "./items/search-vectors.js";
 import { tagResource } from "./tables/tag-resource.js";
 import type { Effect, RawInput } from "./traits.js";
 import { transactGetItems } from "./transactions/transact-get-items.js";
@@ -88,6 +89,7 @@ export const OPERATIONS: readonly Operation[] = [
   restoreTableFromBackup,
   restoreTableToPointInTime,
   scan,
+  searchVectors,
   tagResource,
   transactGetItems,
   transactWriteItems,

@@ -19,6 +19,7 @@ import type { DeletedTable } from "../tables/table-definition.js";
 import type { TrafficSampler } from "../traffic/traffic-sampler.js";
 import type { Transactions } from "../transactions/transactions.js";
 import type { StructureShape } from "../validation/shape.js";
+import type { VectorCache } from "../vectors/vector-cache.js";
 import type { OperationTraits, RawInput } from "./traits.js";
 
 /** The part of the catalog that operations use. */
@@ -53,6 +54,8 @@ export interface Services {
   readonly untilClosed: (tableName: string, deadlineMs: number | undefined) => Promise<void>;
   readonly transactions: Pick<Transactions, "write" | "hasCommitted" | "items">;
   readonly synchronousIndexes: SynchronousIndexes;
+  readonly vectors: VectorCache;
+  readonly clusterVersion: () => number;
   readonly backup: BackupServices;
   /** Returns the topology epoch of the last unsafe recovery, or 0 if there has been none. */
   readonly lastRecovery: () => Epoch;

@@ -119,6 +119,13 @@ export function isRowOfItem(rowKey: Uint8Array, itemKey: Uint8Array): boolean {
   return tableIdOfItemKey(rowKey) === tableIdOfItemKey(itemKey);
 }
 
+/** Returns the key prefix that a vector index row shares with its group: up to the `HASH` value, or without one, the index id. */
+export function groupOfVectorKey(key: Uint8Array): Uint8Array {
+  const lengthAt = GLOBAL_INDEX_TOKEN_AT + 4;
+  const length = (key[lengthAt]! << 8) | key[lengthAt + 1]!;
+  return key.subarray(0, length === 0 ? GLOBAL_INDEX_TOKEN_AT : lengthAt + 2 + length);
+}
+
 /** Returns the id of the index that a global index row belongs to. */
 export function indexOfGlobalIndexKey(key: Uint8Array): number {
   return (key[INDEX_AT]! << 8) | key[INDEX_AT + 1]!;

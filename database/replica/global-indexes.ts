@@ -1,14 +1,16 @@
-/** Builds an item's row in a global index. */
+/** Builds an item's row in a global index, which may be a vector index. */
 import { attributeOf, type Item } from "../../core/items/attribute-value.js";
 import { encodeKeyValue } from "../../core/items/key-encoding.js";
+import { tokenOf } from "../../core/token.js";
 import { compositePartitionKey, globalIndexKey } from "../records/derived-key.js";
 import type { ItemAddress } from "../records/record-key.js";
+import { bytesOfFloats, floatsOfList } from "../records/vector-value.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
 import { storedPartitionKey } from "../tables/partition-key.js";
-import type { GlobalIndex } from "../tables/derived-data.js";
+import { filtersOf, isVectorIndex, type GlobalIndex, type VectorIndex } from "../tables/derived-data.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { PARTITION_KEY_BYTES_MAX, SORT_KEY_BYTES_MAX } from "../tables/table-key.js";
-import { indexRow, type IndexedItem, type IndexRow } from "./index-row.js";
+import { indexRow, projectedRow, type IndexedItem, type IndexRow } from "./index-row.js";
 
 /**
  * Returns an item's row in a global index, or `undefined` if a key attribute is missing, empty, too long or of the
@@ -29,11 +31,43 @@ export function globalIndexRow(
   const key = globalIndexKey({
     tableId: table.id,
     indexId: index.id,
-    ...storedPartitionKey(table, compositePartitionKey(partitionKeys!)),
+    ...(index.partition.length > 0
+      ? storedPartitionKey(table, compositePartitionKey(partitionKeys!))
+      : spreadByItem(address)),
     sortKeys,
     item: address,
   });
-  return indexRow(table, index, key, indexed);
+  return isVectorIndex(index)
+    ? vectorRow(table, index, key, indexed.item)
+    : indexRow(table, index, key, indexed);
+}
+
+/** Without a `HASH` attribute, the item's whole key places the row, so that a large item collection is spread too (V2). */
+function spreadByItem({ partitionKey, sortKey }: ItemAddress): Pick<ItemAddress, "token" | "partitionKey"> {
+  return { token: tokenOf(Buffer.concat([partitionKey, sortKey])), partitionKey: new Uint8Array(0) };
+}
+
+/** Returns undefined if the vector is missing or invalid, or if a filter attribute is invalid (V1). */
+function vectorRow(
+  table: TableDefinition,
+  index: VectorIndex,
+  key: Uint8Array,
+  item: Item,
+): IndexRow | undefined {
+  const { attribute, dimensions } = index.vector;
+  const list = attributeOf(item, attribute)?.L;
+  if (list?.length !== dimensions) return undefined;
+  const floats = floatsOfList(list);
+  if (typeof floats === "number") return undefined;
+  const filters = keysOf(
+    item,
+    filtersOf(index).filter(({ name }) => attributeOf(item, name) !== undefined),
+  );
+  if (filters === undefined || filters.some(({ length }) => length > SORT_KEY_BYTES_MAX)) return undefined;
+  return projectedRow(table, index, key, {
+    ...item,
+    [attribute]: { B: bytesOfFloats(floats).toString("base64") },
+  });
 }
 
 function keysOf(item: Item, attributes: readonly KeyAttribute[]): readonly Uint8Array[] | undefined {

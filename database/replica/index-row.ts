@@ -8,6 +8,8 @@ import { sizeOfStored, storedItem } from "../records/stored-item.js";
 import { projectedNames, type TableDefinition, type TableIndex } from "../tables/table-definition.js";
 import type { Effect } from "../../replication/machine.js";
 
+const VECTOR_WRITE_BYTES_MIN = 1_024;
+
 /** An item in both decoded and stored form. An index that projects all attributes reuses the stored bytes. */
 export interface IndexedItem {
   readonly item: Item;
@@ -26,11 +28,20 @@ export function indexRow(
   key: Uint8Array,
   { item, stored }: IndexedItem,
 ): IndexRow {
+  return index.projection === "ALL" ? { key, value: stored } : projectedRow(table, index, key, item);
+}
+
+/** Like `indexRow`, for an item that has no stored form. */
+export function projectedRow(
+  table: TableDefinition,
+  index: TableIndex,
+  key: Uint8Array,
+  item: Item,
+): IndexRow {
   const names = projectedNames(table, index);
-  if (names === undefined) return { key, value: stored };
   const projected: MutableItem = {};
   for (const name of Object.keys(item)) {
-    if (names.has(name)) setAttribute(projected, name, item[name]!);
+    if (names?.has(name) !== false) setAttribute(projected, name, item[name]!);
   }
   return { key, value: storedItem(itemSize(projected), encodeItem(projected)) };
 }
@@ -47,4 +58,9 @@ export function rowEffects(old: IndexRow | undefined, made: IndexRow | undefined
 export function rowUnits(old: IndexRow | undefined, made: IndexRow | undefined): number {
   const [before, after] = [old, made].map((row) => (row ? writeUnits(sizeOfStored(row.value)) : 0));
   return old && made && compareBytes(old.key, made.key) === 0 ? Math.max(before!, after!) : before! + after!;
+}
+
+/** Returns the VectorWriteRequestBytes for a row of a vector index that has changed. */
+export function vectorWriteBytes(old: IndexRow | undefined, made: IndexRow | undefined): number {
+  return Math.max(VECTOR_WRITE_BYTES_MIN, sizeOfStored((made ?? old)!.value));
 }

@@ -43,7 +43,7 @@ async function scanOwn(view: PartitionView, keys: Range, tokens: TokenRange): Pr
   const { lt, limit } = keys;
   const rows: Row[] = [];
   for (let gte = firstOwnFrom(keys.gte, tokens); compareBytes(gte, lt) < 0;) {
-    const batch = await view.scan({ gte, lt, limit });
+    const batch = await view.scan({ ...keys, gte });
     rows.push(...batch.filter(({ key }) => !isForeign(key, tokens)));
     if (batch.length < limit || rows.length >= limit) break;
     gte = firstOwnFrom(keyAfter(batch.at(-1)!.key), tokens);

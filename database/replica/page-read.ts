@@ -70,7 +70,7 @@ export function readCachedPage(
 }
 
 /** Throws CoveyError if the table or global index was deleted, since the page may then be missing rows (F2). */
-function refuseDeletedSource({ gte }: PageRequest, record: Uint8Array | undefined): void {
+export function refuseDeletedSource({ gte }: Pick<PageRequest, "gte">, record: Uint8Array | undefined): void {
   refuseClosedTable(record);
   if (gte[0] !== RecordKind.globalIndex) return;
   const list = readDerivedList(record);

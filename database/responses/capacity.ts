@@ -3,7 +3,7 @@
  * `../capacity` charges these units against a table's limits.
  */
 import type { IndexUnits } from "../commands/write-result.js";
-import { derivedDataOf } from "../tables/derived-data.js";
+import { secondaryIndexesOf, vectorIndexesOf } from "../tables/derived-data.js";
 import type { TableDefinition, TableIndex } from "../tables/table-definition.js";
 
 const READ_UNIT_BYTES = 4096;
@@ -48,6 +48,7 @@ export interface ConsumedCapacity extends Units {
   readonly Table?: Units;
   readonly LocalSecondaryIndexes?: Readonly<Record<string, Units>>;
   readonly GlobalSecondaryIndexes?: Readonly<Record<string, Units>>;
+  readonly VectorIndexes?: Readonly<Record<string, { readonly VectorWriteRequestBytes: number }>>;
 }
 
 export function totalUnits({ tableUnits, indexUnits }: Consumption): number {
@@ -66,14 +67,19 @@ export function consumedCapacity(
   const { table, tableUnits, indexUnits = [] } = consumption;
   const total = totalUnits(consumption);
   if (asked === "TOTAL") return { TableName: table.name, CapacityUnits: total };
-  const local = namedUnits(table.localIndexes, indexUnits);
-  const global = namedUnits(derivedDataOf(table).globalIndexes, indexUnits);
+  const asUnits = ({ units }: IndexUnits): Units => ({ CapacityUnits: units });
+  const local = namedUnits(table.localIndexes, indexUnits, asUnits);
+  const global = namedUnits(secondaryIndexesOf(table), indexUnits, asUnits);
+  const vector = namedUnits(vectorIndexesOf(table), indexUnits, ({ vectorBytes = 0 }) => ({
+    VectorWriteRequestBytes: vectorBytes,
+  }));
   return {
     TableName: table.name,
     CapacityUnits: total,
     Table: { CapacityUnits: tableUnits },
     ...(local && { LocalSecondaryIndexes: local }),
     ...(global && { GlobalSecondaryIndexes: global }),
+    ...(vector && { VectorIndexes: vector }),
   };
 }
 
@@ -98,22 +104,26 @@ export function withReadWriteUnits(capacity: ConsumedCapacity, kind: "Read" | "W
  * Returns the units keyed by index name, or `undefined` if there are none. Skips a global index that the write updated
  * but that is not in this node's catalog yet.
  */
-function namedUnits(
+function namedUnits<T>(
   indexes: readonly TableIndex[],
   indexUnits: readonly IndexUnits[],
-): Readonly<Record<string, Units>> | undefined {
+  describe: (units: IndexUnits) => T,
+): Readonly<Record<string, T>> | undefined {
   const named = indexes.flatMap(({ id, name }) => {
     const found = indexUnits.find(({ indexId }) => indexId === id);
-    return found === undefined ? [] : [[name, { CapacityUnits: found.units }] as const];
+    return found === undefined ? [] : [[name, describe(found)] as const];
   });
   return named.length === 0 ? undefined : Object.fromEntries(named);
 }
 
 /** Sums the index units of several writes to the same table. */
 export function mergeIndexUnits(lists: readonly (readonly IndexUnits[])[]): readonly IndexUnits[] {
-  const sums = new Map<number, number>();
-  for (const { indexId, units } of lists.flat()) sums.set(indexId, (sums.get(indexId) ?? 0) + units);
-  return [...sums].map(([indexId, units]) => ({ indexId, units }));
+  const sums = new Map<number, Required<IndexUnits>>();
+  for (const { indexId, units, vectorBytes = 0 } of lists.flat()) {
+    const sum = sums.get(indexId) ?? { units: 0, vectorBytes: 0 };
+    sums.set(indexId, { indexId, units: sum.units + units, vectorBytes: sum.vectorBytes + vectorBytes });
+  }
+  return [...sums.values()];
 }
 
 /** Sums the capacity consumed by several requests, returning one total per table. */
@@ -133,22 +143,29 @@ function sumOfCapacities(a: ConsumedCapacity, b: ConsumedCapacity): ConsumedCapa
   const sum = (x: Units | undefined, y: Units | undefined): Units => ({
     CapacityUnits: (x?.CapacityUnits ?? 0) + (y?.CapacityUnits ?? 0),
   });
-  const byName = (
-    x: Readonly<Record<string, Units>> = {},
-    y: Readonly<Record<string, Units>> = {},
-  ): Readonly<Record<string, Units>> | undefined => {
-    const names = new Set([...Object.keys(x), ...Object.keys(y)]);
-    return names.size === 0
-      ? undefined
-      : Object.fromEntries([...names].map((name) => [name, sum(x[name], y[name])]));
-  };
-  const local = byName(a.LocalSecondaryIndexes, b.LocalSecondaryIndexes);
-  const global = byName(a.GlobalSecondaryIndexes, b.GlobalSecondaryIndexes);
+  const local = sumsByName(a.LocalSecondaryIndexes, b.LocalSecondaryIndexes, sum);
+  const global = sumsByName(a.GlobalSecondaryIndexes, b.GlobalSecondaryIndexes, sum);
+  const vector = sumsByName(a.VectorIndexes, b.VectorIndexes, (x, y) => ({
+    VectorWriteRequestBytes: x.VectorWriteRequestBytes + y.VectorWriteRequestBytes,
+  }));
   return {
     TableName: a.TableName,
     ...sum(a, b),
     ...((a.Table ?? b.Table) && { Table: sum(a.Table, b.Table) }),
     ...(local && { LocalSecondaryIndexes: local }),
     ...(global && { GlobalSecondaryIndexes: global }),
+    ...(vector && { VectorIndexes: vector }),
   };
+}
+
+function sumsByName<T>(
+  a: Readonly<Record<string, T>> | undefined,
+  b: Readonly<Record<string, T>> | undefined,
+  sum: (x: T, y: T) => T,
+): Readonly<Record<string, T>> | undefined {
+  if (a === undefined || b === undefined) return a ?? b;
+  const sums = Object.entries(b).map(
+    ([name, y]) => [name, Object.hasOwn(a, name) ? sum(a[name]!, y) : y] as const,
+  );
+  return { ...a, ...Object.fromEntries(sums) };
 }

@@ -28,7 +28,7 @@ export interface GlobalIndex {
   readonly state: IndexState;
   /** In state `building`, true once every partition has adopted the index and the backfill can run (X2). */
   readonly backfilling?: boolean;
-  /** 1 to 4 attributes. A query must specify all of them. */
+  /** 1 to 4 attributes. A query must specify all of them. A vector index has its `HASH` attribute here, if any. */
   readonly partition: readonly KeyAttribute[];
   /** 0 to 4 attributes, most significant first. */
   readonly sort: readonly KeyAttribute[];
@@ -42,7 +42,22 @@ export interface GlobalIndex {
   readonly onDemandThroughput?: OnDemandThroughput | undefined;
   /** The recorded value, if any. `warmThroughputOf` returns the value that DescribeTable shows. */
   readonly warmThroughput?: WarmThroughput;
+  /** Present in a vector index, which is a global index whose rows hold vectors and are read by SearchVectors (V1). */
+  readonly vector?: VectorSettings;
 }
+
+export const DISTANCE_FUNCTIONS = ["COSINE", "DOT_PRODUCT", "EUCLIDEAN"] as const;
+export type DistanceFunction = (typeof DISTANCE_FUNCTIONS)[number];
+
+export interface VectorSettings {
+  readonly attribute: string;
+  readonly dimensions: number;
+  readonly distance: DistanceFunction;
+  /** The `HASH` and `INLINE_FILTER` attributes, in request order. */
+  readonly schema: readonly KeyAttribute[];
+}
+
+export type VectorIndex = GlobalIndex & { readonly vector: VectorSettings };
 
 export type StreamView = "KEYS_ONLY" | "NEW_IMAGE" | "OLD_IMAGE" | "NEW_AND_OLD_IMAGES";
 
@@ -220,4 +235,26 @@ export function closeExpiry(derived: DerivedData, expiry: Expiry): DerivedData {
 /** Returns the global index with this name, even if it is being created or deleted. */
 export function globalIndexNamed(table: WithDerivedData, name: string): GlobalIndex | undefined {
   return derivedDataOf(table).globalIndexes.find((index) => index.name === name);
+}
+
+export function isVectorIndex(index: object): index is VectorIndex {
+  return "vector" in index;
+}
+
+/** Returns the table's vector indexes, in any state. */
+export function vectorIndexesOf(table: Pick<WithDerivedData, "derived">): readonly VectorIndex[] {
+  return derivedDataOf(table).globalIndexes.filter(isVectorIndex);
+}
+
+/** Returns the other global indexes, which the API calls global secondary indexes, in any state. */
+export function secondaryIndexesOf(table: Pick<WithDerivedData, "derived">): readonly GlobalIndex[] {
+  return derivedDataOf(table).globalIndexes.filter((index) => !isVectorIndex(index));
+}
+
+/** Returns the `INLINE_FILTER` attributes. Only a vector index has any. */
+export function filtersOf({
+  vector,
+  partition,
+}: Pick<GlobalIndex, "vector" | "partition">): readonly KeyAttribute[] {
+  return vector?.schema.filter(({ name }) => name !== partition[0]?.name) ?? [];
 }

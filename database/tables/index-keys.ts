@@ -1,5 +1,5 @@
 /**
- * Validates an item's index key attributes. An item that lacks one simply has no row in that index. A value that is
+ * Validates an item's index keys and vectors. An item that lacks one simply has no row in that index. A value that is
  * empty, too long or of the wrong type is rejected with DynamoDB's error message.
  */
 import {
@@ -13,8 +13,15 @@ import { validationError } from "../../core/errors.js";
 import { encodeKeyValue } from "../../core/items/key-encoding.js";
 import { sameValue } from "../../core/items/value-comparison.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
+import { floatsOfList } from "../records/vector-value.js";
 import type { WriteOptions } from "../../replication/partitions.js";
-import { derivedDataOf, type GlobalIndex } from "./derived-data.js";
+import {
+  derivedDataOf,
+  filtersOf,
+  isVectorIndex,
+  type GlobalIndex,
+  type VectorIndex,
+} from "./derived-data.js";
 import type { TableDefinition } from "./table-definition.js";
 import {
   contentBytes,
@@ -51,6 +58,7 @@ interface CheckedIndexes {
   readonly keys: readonly IndexKey[];
   /** Multi-attribute indexes, whose combined key sizes are also limited. */
   readonly composite: readonly GlobalIndex[];
+  readonly vectors: readonly VectorIndex[];
 }
 
 const CHECKED = new WeakMap<TableDefinition, CheckedIndexes>();
@@ -76,27 +84,29 @@ function checkedIndexes(table: TableDefinition): CheckedIndexes {
     ): IndexKey[] => attributes.map((attribute) => ({ ...attribute, indexName, isPartition }));
     checked = {
       keys: [
-        ...global.flatMap(({ name, partition, sort }) => [
-          ...keysOf(name, partition, true),
-          ...keysOf(name, sort, false),
+        ...global.flatMap((index) => [
+          ...keysOf(index.name, index.partition, true),
+          ...keysOf(index.name, [...index.sort, ...filtersOf(index)], false),
         ]),
         ...table.localIndexes.flatMap(({ name, sort }) => keysOf(name, [sort], false)),
       ],
       composite: global.filter(({ partition, sort }) => partition.length > 1 || sort.length > 1),
+      vectors: global.filter(isVectorIndex),
     };
     CHECKED.set(table, checked);
   }
   return checked;
 }
 
-/** Throws ValidationException if a new item has an invalid index key. */
+/** Throws ValidationException if a new item has an invalid index key or vector. */
 export function checkIndexKeys(table: TableDefinition, item: Item): void {
-  const { keys, composite } = checkedIndexes(table);
+  const { keys, composite, vectors } = checkedIndexes(table);
   for (const key of keys) {
     const value = attributeOf(item, key.name);
     if (value !== undefined) checkIndexKey(key, value);
   }
   for (const index of composite) checkKeySizes(index, item);
+  for (const index of vectors) checkVector(index, item);
 }
 
 /**
@@ -104,8 +114,8 @@ export function checkIndexKeys(table: TableDefinition, item: Item): void {
  * checked, because they may predate the index.
  */
 export function checkUpdatedIndexKeys(table: TableDefinition, before: Item | undefined, after: Item): void {
-  const { keys, composite } = checkedIndexes(table);
-  const isChanged = ({ name }: KeyAttribute): boolean => {
+  const { keys, composite, vectors } = checkedIndexes(table);
+  const isChanged = ({ name }: Pick<KeyAttribute, "name">): boolean => {
     const value = attributeOf(after, name);
     if (value === undefined) return false;
     const old = before && attributeOf(before, name);
@@ -124,6 +134,25 @@ export function checkUpdatedIndexKeys(table: TableDefinition, before: Item | und
   for (const index of composite) {
     if ([...index.partition, ...index.sort].some(isChanged)) checkKeySizes(index, after);
   }
+  for (const index of vectors) if (isChanged({ name: index.vector.attribute })) checkVector(index, after);
+}
+
+function checkVector({ name, vector: { attribute, dimensions } }: VectorIndex, item: Item): void {
+  const value = attributeOf(item, attribute);
+  if (value === undefined) return;
+  const unfit = (problem: string): Error =>
+    new UnfitItemError(`One or more parameter values were invalid. Invalid ${problem} IndexName: ${name}`);
+  const list = value.L;
+  if (list === undefined)
+    throw unfit(`type for parameter ${attribute}, Expected: 32-bit floating point number list`);
+  if (list.length !== dimensions)
+    throw unfit(`size for parameter ${attribute}, Expected: ${dimensions}, Actual: ${list.length}`);
+  const at = floatsOfList(list);
+  if (typeof at !== "number") return;
+  const actual = list[at]!.N === undefined ? typeOf(list[at]!) : "a number outside of its range";
+  throw unfit(
+    `type for parameter ${attribute}[${at}], Expected: 32-bit floating point number, Actual: ${actual}.`,
+  );
 }
 
 export function refuseIndexKeyType({ name, type, indexName }: IndexKey, actual: AttributeType): never {

@@ -3,6 +3,7 @@
  * DynamoDB allows is a range: the rows of one partition key, narrowed by equalities on the leading sort attributes and
  * then by bounds on the next one.
  */
+import { validationError, type CoveyError } from "../../core/errors.js";
 import type { AttributeValue } from "../../core/items/attribute-value.js";
 import { keyAfter, prefixEnd } from "../../core/bytes.js";
 import { encodeKeyValue, KeyWriter } from "../../core/items/key-encoding.js";
@@ -35,9 +36,16 @@ import {
 /** Length of the terminator that `KeyWriter.terminated` appends. */
 const TERMINATOR_BYTES = 2;
 
-/** Returns the key schema of a table or of one of its indexes. */
+export function onlySearchable({ name }: TableIndex): CoveyError {
+  return validationError(`The vector index ${name} can only be read with SearchVectors`);
+}
+
+/** Returns the key schema of a table or of one of its indexes. Throws ValidationException for a vector index without a key. */
 export function schemaOf(table: TableDefinition, index: TableIndex | undefined): CompositeKeySchema {
-  if (index !== undefined && isGlobalIndex(index)) return index;
+  if (index !== undefined && isGlobalIndex(index)) {
+    if (index.partition.length === 0) throw onlySearchable(index);
+    return index;
+  }
   const sort = index === undefined ? table.key.sort : index.sort;
   return { partition: [table.key.partition], sort: sort === undefined ? [] : [sort] };
 }

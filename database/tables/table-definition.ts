@@ -1,6 +1,6 @@
 /** A table's definition in the catalog. Everything else in DescribeTable (status, counts, ARNs) is derived. */
 import type { TableKeyring } from "../../access/sealing/table-keyring.js";
-import type { DerivedData, GlobalIndex } from "./derived-data.js";
+import { isVectorIndex, type DerivedData, type GlobalIndex } from "./derived-data.js";
 import type { KeyAttribute, KeySchema } from "../expressions/expressions.js";
 import type { OnDemandThroughput, ProjectionType, Throughput, WarmThroughput } from "./index-settings.js";
 
@@ -130,8 +130,9 @@ export function indexCountOf({ localIndexes, derived }: TableDefinition): number
   return localIndexes.length + (derived?.globalIndexes.length ?? 0);
 }
 
-/** Returns an index's key attributes, excluding the partition key that a local index shares with its table. */
+/** Returns an index's key or search schema attributes, excluding the partition key that a local index shares with its table. */
 export function indexKeys(index: TableIndex): readonly KeyAttribute[] {
+  if (isVectorIndex(index)) return index.vector.schema;
   return isGlobalIndex(index) ? [...index.partition, ...index.sort] : [index.sort];
 }
 
@@ -150,6 +151,7 @@ export function projectedNames(table: TableDefinition, index: TableIndex): Reado
   let names = PROJECTED.get(index);
   if (names === undefined) {
     const keys = indexKeys(index).map(({ name }) => name);
+    if (isVectorIndex(index)) keys.push(index.vector.attribute);
     names = new Set([...keyNames(table.key), ...keys, ...index.included]);
     PROJECTED.set(index, names);
   }

@@ -2,7 +2,14 @@
 import type { ItemStats } from "../records/table-statistics-record.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
 import type { DatabaseConfig } from "../database-config.js";
-import { derivedDataOf, latestStream, type GlobalIndex, type TableStream } from "./derived-data.js";
+import {
+  latestStream,
+  secondaryIndexesOf,
+  vectorIndexesOf,
+  type GlobalIndex,
+  type TableStream,
+  type VectorIndex,
+} from "./derived-data.js";
 import {
   warmThroughputOf,
   type Capacity,
@@ -44,7 +51,7 @@ export function describeTable(
   const arn = tableArn(config, table.name);
   const throughput = shownThroughput(table, table, status);
   const indexes: IndexContext = { table, status, arn, stats };
-  const { globalIndexes } = derivedDataOf(table);
+  const [globalIndexes, vectorIndexes] = [secondaryIndexesOf(table), vectorIndexesOf(table)];
   return {
     AttributeDefinitions: usedAttributes(table).map(({ name, type }) => ({
       AttributeName: name,
@@ -66,6 +73,9 @@ export function describeTable(
     }),
     ...(globalIndexes.length > 0 && {
       GlobalSecondaryIndexes: globalIndexes.map((index) => describeGlobalIndex(index, indexes)),
+    }),
+    ...(vectorIndexes.length > 0 && {
+      VectorIndexes: vectorIndexes.map((index) => describeVectorIndex(index, indexes)),
     }),
     ...describeStream(config, table),
     ...describeRestore(config, table),
@@ -198,6 +208,15 @@ function describeGlobalIndex(index: GlobalIndex, { table, status, arn, stats }: 
   };
 }
 
+function describeVectorIndex(index: VectorIndex, { status, arn, stats }: IndexContext): object {
+  return {
+    ...describeVectorSchema(index),
+    IndexStatus: indexStatus(index, status, index.throughput),
+    ...(index.state === "building" && { Backfilling: index.backfilling === true }),
+    ...describeStats(index, arn, stats),
+  };
+}
+
 function indexStatus(index: GlobalIndex, table: TableStatus, shown: Throughput): TableStatus {
   if (index.state === "closing" || table === "DELETING") return "DELETING";
   if (index.state === "building" || table === "CREATING") return "CREATING";
@@ -206,17 +225,34 @@ function indexStatus(index: GlobalIndex, table: TableStatus, shown: Throughput):
 
 /** Returns an index's name, keys and projection, as CreateTable takes them. */
 export function describeIndexSchema({ key }: TableProperties, index: TableIndex) {
-  const { name, projection, included } = index;
   return {
-    IndexName: name,
+    IndexName: index.name,
     KeySchema: isGlobalIndex(index)
       ? keySchema(index.partition, index.sort)
       : keySchema([key.partition], [index.sort]),
-    Projection: {
-      ProjectionType: projection,
-      ...(projection === "INCLUDE" && { NonKeyAttributes: included }),
-    },
+    Projection: describeProjection(index),
   };
+}
+
+/** Returns a vector index as CreateTable takes it. */
+export function describeVectorSchema(index: VectorIndex) {
+  const { attribute, dimensions, distance, schema } = index.vector;
+  const elements = schema.map(({ name }) => ({
+    AttributeName: name,
+    SearchSchemaElementType: name === index.partition[0]?.name ? "HASH" : "INLINE_FILTER",
+  }));
+  return {
+    IndexName: index.name,
+    VectorAttribute: { AttributeName: attribute },
+    ...(elements.length > 0 && { SearchSchema: elements }),
+    Projection: describeProjection(index),
+    Dimensions: dimensions,
+    DistanceFunction: distance,
+  };
+}
+
+function describeProjection({ projection, included }: TableIndex) {
+  return { ProjectionType: projection, ...(projection === "INCLUDE" && { NonKeyAttributes: included }) };
 }
 
 function describeStats({ id, name }: TableIndex, arn: string, stats: ReadonlyMap<number, ItemStats>): object {

@@ -7,6 +7,7 @@ import { z } from "zod";
 import type { StoredKeys } from "../../access/sealing/table-keyring.js";
 import { abridged } from "../../core/errors.js";
 import { NUMBER_BYTES, parseRecord, type SystemRecord } from "../../replication/system-group/system-group.js";
+import { DISTANCE_FUNCTIONS } from "./derived-data.js";
 import type { DeletedTable, TableDefinition, TableProperties } from "./table-definition.js";
 
 /** A table definition in its JSON form. */
@@ -58,6 +59,14 @@ const derived = z.looseObject({
       backfilling: z.boolean().exactOptional(),
       partition: z.array(attribute),
       sort: z.array(attribute),
+      vector: z
+        .looseObject({
+          attribute: z.string(),
+          dimensions: z.number(),
+          distance: z.enum(DISTANCE_FUNCTIONS),
+          schema: z.array(attribute),
+        })
+        .exactOptional(),
       ...capacity,
     }),
   ),

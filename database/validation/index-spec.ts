@@ -98,7 +98,7 @@ export function refuseUndefinedKeys(
 }
 
 /** Throws ValidationException if the index's projection is invalid. */
-export function checkProjection({ Projection: projection }: IndexSpec): void {
+export function checkProjection({ Projection: projection }: Pick<IndexSpec, "Projection">): void {
   const { ProjectionType: type, NonKeyAttributes: included } = projection;
   if (type === undefined) throw invalid("Unknown ProjectionType: null");
   if (included !== undefined && type !== "INCLUDE") {

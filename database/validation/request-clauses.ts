@@ -3,6 +3,7 @@
  * be checked against a table and sent to a replica.
  */
 import { validationError } from "../../core/errors.js";
+import type { ConditionKind } from "../../core/expressions/syntax.js";
 import { attributeNameSize } from "../../core/items/item-codec.js";
 import {
   bindConditionClause,
@@ -33,6 +34,7 @@ export interface ExpressionMembers {
   readonly KeyConditionExpression?: string;
   readonly KeyConditions?: unknown;
   readonly FilterExpression?: string;
+  readonly SearchConditionExpression?: string;
   readonly QueryFilter?: unknown;
   readonly ScanFilter?: unknown;
   readonly ProjectionExpression?: string;
@@ -90,7 +92,7 @@ export function bindRequestClauses(input: ExpressionMembers): RequestClauses {
   const { KeyConditionExpression: keyText } = input;
   if (!condition && !update && !projection && keyText === undefined) return NO_REQUEST_CLAUSES;
   const substitutions = new Substitutions(input.ExpressionAttributeNames, input.ExpressionAttributeValues);
-  const kind = input.ConditionExpression === undefined ? "FilterExpression" : "ConditionExpression";
+  const kind = conditionKindOf(input);
   const bound = {
     clauses: { condition, update, projection, names: substitutions.names, values: substitutions.values },
     update: update && bindUpdateClause(update, substitutions),
@@ -119,8 +121,13 @@ function checkConditionalOperator(operator: string, input: ExpressionMembers): v
   );
 }
 
+function conditionKindOf(input: ExpressionMembers): ConditionKind {
+  if (input.ConditionExpression !== undefined) return "ConditionExpression";
+  return input.SearchConditionExpression === undefined ? "FilterExpression" : "SearchConditionExpression";
+}
+
 function conditionClause(input: ExpressionMembers): ConditionClause | undefined {
-  const text = input.ConditionExpression ?? input.FilterExpression;
+  const text = input[conditionKindOf(input)];
   if (text !== undefined) return { kind: "expression", text };
   const operator = input.ConditionalOperator;
   if (input.Expected !== undefined) return { kind: "expected", expected: input.Expected, operator };

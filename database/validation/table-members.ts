@@ -1,4 +1,5 @@
 /** Member shapes for table requests. */
+import { DISTANCE_FUNCTIONS } from "../tables/derived-data.js";
 import { BOOLEAN, INDEX_NAME, PROVISIONED_THROUGHPUT } from "./members.js";
 import { structure, type ListShape, type Shape } from "./shape.js";
 
@@ -60,7 +61,33 @@ export const WARM_THROUGHPUT: Shape = structure("WarmThroughput", {
 });
 
 export const GLOBAL_TABLES: Shape = { kind: "unsupported", feature: "Global tables" };
-export const VECTOR_INDEXES: Shape = { kind: "unsupported", feature: "Vector indexes" };
+
+const VECTOR_INDEX: Readonly<Record<string, Shape>> = {
+  IndexName: INDEX.IndexName,
+  VectorAttribute: structure("VectorAttributeDefinition", { AttributeName: MODEL_NAME }, { required: true }),
+  SearchSchema: {
+    kind: "list",
+    lengthMin: 1,
+    of: structure("SearchSchemaElement", {
+      AttributeName: MODEL_NAME,
+      SearchSchemaElementType: { kind: "string", required: true, values: ["HASH", "INLINE_FILTER"] },
+    }),
+  },
+  Projection: PROJECTION,
+  Dimensions: { kind: "integer", javaType: "Long", required: true },
+  DistanceFunction: { kind: "string", required: true, values: DISTANCE_FUNCTIONS },
+};
+
+export const VECTOR_INDEXES: Shape = { kind: "list", of: structure("VectorIndex", VECTOR_INDEX) };
+
+export const VECTOR_INDEX_UPDATES: Shape = {
+  kind: "list",
+  lengthMin: 1,
+  of: structure("VectorIndexUpdate", {
+    Create: structure("CreateVectorIndexAction", VECTOR_INDEX),
+    Delete: structure("DeleteVectorIndexAction", { IndexName: INDEX.IndexName }),
+  }),
+};
 
 const INDEX_THROUGHPUT = {
   ProvisionedThroughput: PROVISIONED_THROUGHPUT,

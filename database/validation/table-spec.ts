@@ -21,12 +21,14 @@ import {
   type KeySchemaElement,
 } from "./index-spec.js";
 import { invalid } from "./problems.js";
+import { checkVectorIndexCount, vectorIndexOf, type VectorIndexSpec } from "./vector-spec.js";
 
 export interface TableSpec {
   readonly AttributeDefinitions: readonly AttributeDefinition[];
   readonly KeySchema: readonly KeySchemaElement[];
   readonly LocalSecondaryIndexes?: readonly IndexSpec[];
   readonly GlobalSecondaryIndexes?: readonly GlobalIndexSpec[];
+  readonly VectorIndexes?: readonly VectorIndexSpec[];
 }
 
 export interface TableKeys {
@@ -52,10 +54,12 @@ export function checkedKeys(spec: TableSpec, mode: BillingMode): TableKeys {
   checkLocalKeySchemas(spec);
   if (spec.GlobalSecondaryIndexes?.length === 0) throw invalid("List of GlobalSecondaryIndexes is empty");
   for (const index of global) checkGlobalKeySchema(index, definitions);
-  if (local.length + global.length > 0) refuseUnusedDefinitions(spec, [...local, ...global]);
+  const vectorIndexes = checkedVectorIndexes(spec);
+  const all = [...local, ...global, ...(spec.VectorIndexes ?? [])];
+  if (all.length > 0) refuseUnusedDefinitions(spec, all);
 
   const names = new Set<string>();
-  for (const index of [...local, ...global]) {
+  for (const index of all) {
     checkProjection(index);
     if (names.has(index.IndexName)) throw invalid(`Duplicate index name: ${index.IndexName}`);
     names.add(index.IndexName);
@@ -74,9 +78,22 @@ export function checkedKeys(spec: TableSpec, mode: BillingMode): TableKeys {
     projection: index.Projection.ProjectionType!,
     included: index.Projection.NonKeyAttributes ?? [],
   }));
-  const globalIndexes = global.map((index) => globalIndexOf(index, definitions, "active"));
+  const globalIndexes = [
+    ...global.map((index) => globalIndexOf(index, definitions, "active")),
+    ...vectorIndexes,
+  ];
   checkIncludedCount([...localIndexes, ...globalIndexes]);
   return { key, localIndexes, globalIndexes };
+}
+
+function checkedVectorIndexes({
+  VectorIndexes: specs,
+  AttributeDefinitions,
+}: TableSpec): TableKeys["globalIndexes"] {
+  if (specs === undefined) return [];
+  if (specs.length === 0) throw invalid("List of VectorIndexes is empty");
+  checkVectorIndexCount(specs.length);
+  return specs.map((spec) => vectorIndexOf(spec, AttributeDefinitions, "active"));
 }
 
 function checkedKeySchema(spec: TableSpec): KeySchema {
@@ -88,7 +105,8 @@ function checkedKeySchema(spec: TableSpec): KeySchema {
   }
   refuseUndefinedKeys(schema, definitions);
   checkKeyTypes(schema);
-  const hasIndexes = spec.LocalSecondaryIndexes !== undefined || spec.GlobalSecondaryIndexes !== undefined;
+  const hasIndexes =
+    (spec.LocalSecondaryIndexes ?? spec.GlobalSecondaryIndexes ?? spec.VectorIndexes) !== undefined;
   if (!hasIndexes && schema.length !== defined.length) {
     throw invalid(
       "Number of attributes in KeySchema does not exactly match number of attributes defined in AttributeDefinitions",
@@ -121,9 +139,16 @@ function checkLocalKeySchemas(spec: TableSpec): void {
   }
 }
 
-function refuseUnusedDefinitions(spec: TableSpec, indexes: readonly IndexSpec[]): void {
-  const schemas = [spec.KeySchema, ...indexes.map((index) => index.KeySchema)];
-  const used = new Set(schemas.flat().map((element) => element.AttributeName));
+/** Returns the names of the attributes that a table and its indexes need in AttributeDefinitions. */
+export function schemaAttributes(
+  specs: readonly (Pick<IndexSpec, "KeySchema"> | VectorIndexSpec)[],
+): ReadonlySet<string> {
+  const schemas = specs.map((spec) => ("KeySchema" in spec ? spec.KeySchema : (spec.SearchSchema ?? [])));
+  return new Set(schemas.flat().map((element) => element.AttributeName));
+}
+
+function refuseUnusedDefinitions(spec: TableSpec, indexes: readonly (IndexSpec | VectorIndexSpec)[]): void {
+  const used = schemaAttributes([spec, ...indexes]);
   const defined = spec.AttributeDefinitions.map((definition) => definition.AttributeName);
   if (defined.every((name) => used.has(name))) return;
   throw invalid(

@@ -28,6 +28,7 @@ export function sections(): Section[] {
       ["docs/cli.md", "The command line"],
       ["docs/console.md", "The console"],
       ["client/package/README.md", "The TypeScript client"],
+      "docs/vectors.md",
       ["docs/sinks.md", "Sinks"],
       "docs/terraform.md",
       ["examples/README.md", "Examples"],

@@ -15,6 +15,7 @@ import { registerStorageMetrics, type StorageParts } from "../metrics/storage-me
 import { registerLimitMetrics } from "../metrics/table-metrics.js";
 import { registerTopologyMetrics } from "../metrics/topology-metrics.js";
 import { STORE_CHECK_MS } from "../monitor/cluster-monitor.js";
+import { registerVectorMetrics } from "../metrics/vector-metrics.js";
 
 /** However often the metrics are read, they check the object store at most this often. */
 const STORE_FRESH_MS = 5_000;
@@ -49,6 +50,7 @@ export function registerClusterMetrics(
   registerJobMetrics(registry, database.jobs);
   registerBackgroundMetrics(registry, services.background);
   registerFeedMetrics(registry, database.jobs, database.indexWaits);
+  registerVectorMetrics(registry, services.vectors);
   registerLimitMetrics(registry, () => {
     const { capacity, inspector } = database;
     return inspector

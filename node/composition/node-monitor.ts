@@ -97,6 +97,7 @@ class OwnReport implements Own {
         diskBytes: this.#disk.diskBytes,
         diskBytesAvailable: this.#disk.diskBytesAvailable,
         diskProblem: this.#diskProblem(),
+        lacksVectorMemory: services.vectors.isTooSmall,
         clockStepMs: Math.round(services.database.time.stepMs),
         openFilesMax,
         security: {

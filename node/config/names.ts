@@ -13,7 +13,7 @@ export function descriptionOf(name: SettingName): SettingDescription {
  * operators write it in the value: `requestTimeoutMs` becomes `requestTimeout` and `cacheBytes` becomes `cacheSize`.
  */
 export function publicNameOf(name: SettingName): string {
-  return name.replace(/Ms$/, "").replace(/Bytes(?!PerSecond)/, "Size");
+  return name.replace(/Ms$|(?<=Memory)Bytes$/, "").replace(/Bytes(?!PerSecond)/, "Size");
 }
 
 /** Returns the flag name without the leading dashes. */

@@ -288,6 +288,11 @@ const requests = {
     summary: "Memory for recently used items and index rows; 0 turns the cache off",
     cost: "Reads and writes of rows that do not fit must read the store. An encrypted row takes twice its size. With `cores`, this memory is divided among the nodes, and its default grows so that each gets at least 64 MiB.",
   }),
+  vectorMemoryBytes: size("256MiB", {
+    range: ["0", "4GiB"],
+    summary: "Memory for searching vector indexes; a vector takes one byte per dimension, plus about 80",
+    cost: "It is used only as vectors are loaded, and comes on top of the node's other memory. Vectors that [do not fit](vectors.md#size-the-memory) are read from the store for every search, which is hundreds of times slower. With `cores`, this memory is divided among the nodes.",
+  }),
   admissionCostMax: count(256, {
     range: [32, 1_000_000],
     summary:

@@ -17,7 +17,6 @@ const UNSUPPORTED_OPERATIONS: ReadonlySet<string> = new Set([
   "CreateGlobalTable",
   "DisableKinesisStreamingDestination",
   "EnableKinesisStreamingDestination",
-  "SearchVectors",
   "UpdateContributorInsights",
   "UpdateGlobalTable",
   "UpdateGlobalTableSettings",

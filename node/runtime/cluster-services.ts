@@ -23,8 +23,9 @@ import { ChangeRows } from "../../database/replica/change-rows.js";
 import { recordLoss } from "../../database/tables/accepted-loss.js";
 import { mayBeCached } from "../../database/tables/cache-tag.js";
 import { skipLostNumbers } from "../../database/tables/lost-numbers.js";
-import { TableCatalog } from "../../database/tables/table-catalog.js";
+import { TableCatalog, type TableLookup } from "../../database/tables/table-catalog.js";
 import type { TableMeter } from "../../database/tables/table-meter.js";
+import { VectorCache } from "../../database/vectors/vector-cache.js";
 import type { GossipDriver } from "../../gossip/gossip-driver.js";
 import { isLive } from "../../gossip/wire/member.js";
 import { REPEATABLE, type PartitionRouter } from "../../replication/partitions.js";
@@ -86,6 +87,7 @@ export interface ClusterServicesOptions extends RuntimeContext {
 export class ClusterServices {
   readonly members: MemberView;
   readonly background: Background;
+  readonly vectors: VectorCache;
   readonly replication: ReplicationDriver;
   readonly systemGroup: SystemGroupFollower;
   readonly progress: MemberProgress;
@@ -98,6 +100,10 @@ export class ClusterServices {
   readonly majority: MajorityWatch;
   readonly #options: ClusterServicesOptions;
   readonly #changeRows = new ChangeRows(() => this.replication.clusterMs());
+  readonly #tableLookup: TableLookup = {
+    byId: (id) => this.tables.byId(id),
+    hasIssued: (id) => this.tables.hasIssued(id),
+  };
   #tables: TableCatalog | undefined;
   #database: DatabaseWithJobs | undefined;
   #isLossRecorded = false;
@@ -119,6 +125,7 @@ export class ClusterServices {
           options.transport.send(peer, { kind: "control", topic: CLIENTS_TOPIC, bytes: new Uint8Array() });
       },
     });
+    this.vectors = this.#createVectors();
     this.replication = this.#createReplication();
     this.systemGroup = new SystemGroupFollower({
       replication: this.replication,
@@ -316,6 +323,7 @@ export class ClusterServices {
       partitions: this.router,
       local: replication,
       tables: this.#tables,
+      vectors: this.vectors,
       lastRecovery: () => lastRecoveryOf(this.topology.topology),
       isFirstReplica: (partition) => this.#firstReplicaOf(partition) === directory.nodeId,
       capacityPeers: {
@@ -394,6 +402,21 @@ export class ClusterServices {
     };
   }
 
+  #createVectors(): VectorCache {
+    const { config, clock, logger, platform, store } = this.#options;
+    const vectors = new VectorCache({
+      budgetBytes: config.vectorMemoryBytes,
+      tables: this.#tableLookup,
+      clock,
+      randomBytes: platform.randomBytes,
+      familyOf: (partition) => familyOf(store, partition),
+      onUnusable: (err) =>
+        logger.error({ err }, "vectorMemory cannot be used, so vector searches will be slow"),
+    });
+    store.onWritten = (mutations) => vectors.written(mutations);
+    return vectors;
+  }
+
   #createReplication(): ReplicationDriver {
     const {
       config,
@@ -428,10 +451,8 @@ export class ClusterServices {
       // replication. Lazy access is safe because replication receives no messages until all three exist.
       machine: createMachine({
         clock,
-        tables: {
-          byId: (id) => this.#tables!.byId(id),
-          hasIssued: (id) => this.#tables!.hasIssued(id),
-        },
+        tables: this.#tableLookup,
+        vectors: this.vectors,
         changeRows: this.#changeRows,
         time: () => this.database.time,
         finishBytesMax: platform.tuning?.finishBytesMax,

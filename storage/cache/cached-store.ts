@@ -13,6 +13,8 @@ export class CachedStore implements Store {
    * `cache.stop()`.
    */
   readonly cache: RowCache;
+  /** Called with each write once it is readable, before its caller learns that. For caches of higher layers. */
+  onWritten: ((mutations: readonly Mutation[]) => void) | undefined;
   readonly #store: Store;
 
   constructor(store: Store, options: RowCacheOptions) {
@@ -49,6 +51,7 @@ export class CachedStore implements Store {
   }
 
   async scan(family: Family, range: Range): Promise<Row[]> {
+    if (range.bypassesCache === true) return this.#store.scan(family, range);
     const cached = this.cache.scan(family, range);
     if (cached !== MISS) return cached;
     const asOf = this.cache.visible;
@@ -58,7 +61,7 @@ export class CachedStore implements Store {
   }
 
   write(mutations: readonly Mutation[], options: { readonly sync: Sync }): Promise<void> {
-    return this.#followed(this.cache.writing(mutations), this.#store.write(mutations, options));
+    return this.#followed(this.cache.writing(mutations), mutations, this.#store.write(mutations, options));
   }
 
   /**
@@ -68,13 +71,16 @@ export class CachedStore implements Store {
   fill(family: Family, rows: readonly Row[]): Promise<void> {
     const number = this.cache.writing([{ family, key: Uint8Array.of(0), end: Uint8Array.of(0xff) }]);
     const mutations = rows.map(({ key, value }) => ({ family, key, value }));
-    return this.#followed(number, this.#store.write(mutations, { sync: "none" }));
+    return this.#followed(number, mutations, this.#store.write(mutations, { sync: "none" }));
   }
 
-  #followed(number: number, written: Promise<void>): Promise<void> {
+  #followed(number: number, mutations: readonly Mutation[], written: Promise<void>): Promise<void> {
     // Attach these handlers first, so that the cache sees the outcome before the caller does.
     written.then(
-      () => this.cache.written(number),
+      () => {
+        this.cache.written(number);
+        this.onWritten?.(mutations);
+      },
       () => this.cache.stop(),
     );
     return written;

@@ -83,6 +83,7 @@ describe("covey doctor", () => {
       /^problem disks .*NotResponding/,
     ],
     [cluster({ details: nodeDetails({ openFilesMax: 1_024 }) }), /^warning limits .*ulimit/],
+    [cluster({ details: nodeDetails({ lacksVectorMemory: true }) }), /^warning limits .*Raise vectorMemory/],
     [cluster({ load: { ...LOAD, memoryBytes: 95 } }), /^problem limits .*memory/],
     [
       cluster({ details: nodeDetails({ version: "2.0.0" }) }),

@@ -40,7 +40,11 @@ describe("covey policy check", () => {
   });
 
   it.each([
-    ["does not restrict Scan, GetRecords", policy(allow("*", "T", keys))],
+    [
+      "attributes does not restrict SearchVectors",
+      policy(allow("SearchVectors", "T", { "ForAllValues:StringEquals": { "dynamodb:Attributes": ["a"] } })),
+    ],
+    ["does not restrict Scan, SearchVectors, GetRecords", policy(allow("*", "T", keys))],
     ["does not restrict Scan", policy(deny("Scan", "T", { "ForAnyValue:StringNotEquals": own }))],
     ["write ForAllValues:StringEquals", policy(allow("Query", "T", { StringEquals: own }))],
     ["dynamodb:Select, GetItem", policy(allow("GetItem", "T", attributes))],

@@ -128,6 +128,7 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
   CoveyBackupDamaged: one(`covey_backup_damage_reports{${node}}`, always(1), always(0)),
   CoveyRestoreTestLate: one(`covey_backup_restore_test_late_seconds{${node}}`, always(90_000), always(600)),
   CoveyInsecure: one(`covey_insecure{${node}}`, always(1), always(0)),
+  CoveyVectorMemoryFull: one(`covey_vector_row_scans_total{${node}}`, growing(1), always(5)),
   CoveyIndexBehind: one(`covey_outbox_age_seconds{${node},partition="3"}`, always(30), always(0.1)),
   CoveyJobFailing: one(`covey_job_failing_seconds{${node},name="expiry"}`, growing(60), always(30)),
   CoveyStreamReadersBehind: slow(

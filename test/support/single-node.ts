@@ -62,6 +62,8 @@ import type { Range, Row, Store } from "../../storage/store.js";
 import { seededKeys } from "./seeded-keys.js";
 import { backupDependencies } from "./backup-dependencies.js";
 import { MemoryObjectStore } from "./memory-objects.js";
+import type { VectorCache } from "../../database/vectors/vector-cache.js";
+import { vectorCacheOf } from "./vector-cache.js";
 
 /** A clock that advances only when the test calls `advance`. Timers never fire on their own. */
 export class ManualClock implements Clock {
@@ -416,7 +418,9 @@ export class SingleNode {
   readonly group = new LocalSystemGroup();
   readonly secrets = new ClusterSecrets([new ClusterSecret()]);
   readonly objects = new MemoryObjectStore();
+  readonly store: CachedStore;
   readonly cache: RowCache;
+  readonly vectors: VectorCache;
   readonly tables: TableCatalog;
   readonly partitions: LocalPartitions;
   readonly database: DatabaseWithJobs;
@@ -437,6 +441,7 @@ export class SingleNode {
       readonly meter?: TableMeter;
       readonly indexes?: IndexMode;
       readonly cacheBytes?: number;
+      readonly vectorMemoryBytes?: number;
       readonly newUuid?: () => string;
       readonly lastRecovery?: () => number;
       /** By default, the node has the store `objects` to itself. */
@@ -451,6 +456,7 @@ export class SingleNode {
       budgetBytes: options.cacheBytes ?? ROOMY_CACHE_BYTES,
       layout: CACHED_KEYS,
     });
+    this.store = store;
     this.cache = store.cache;
     this.tables = new TableCatalog(this.group, undefined, {
       secrets: this.secrets,
@@ -459,7 +465,9 @@ export class SingleNode {
     });
     this.cache.admits = (key) => mayBeCached(this.tables, key);
     const changeRows = new ChangeRows(() => this.clock.wallMs());
+    this.vectors = vectorCacheOf(store, this.tables, this.clock, options.vectorMemoryBytes);
     const machine = createMachine({
+      vectors: this.vectors,
       changeRows,
       time: () => this.database.time,
       clock: this.clock,
@@ -497,6 +505,7 @@ export class SingleNode {
         ...options.backup,
       }),
       ...context,
+      vectors: this.vectors,
       local: partitions,
       lastRecovery: () => this.lastRecovery,
       newUuid: options.newUuid ?? randomUUID,

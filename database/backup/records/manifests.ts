@@ -5,10 +5,12 @@
  * therefore leaves a tombstone, `deleted-backups/<time of deletion>.<id>`, and a manifest with a tombstone does not count.
  */
 import { z } from "zod";
+import { vectorIndexesOf } from "../../tables/derived-data.js";
 import { tableSchema } from "../../tables/table-record.js";
 import { pointSchema, type Point } from "../objects/point.js";
 import { readDocument, type BackupStore } from "../store/backup-store.js";
 import { summarySchema, type BackedUpTable, type BackupSummary } from "./backup-record.js";
+import { ObjectFormat } from "../store/archive-keys.js";
 
 const MANIFESTS = "backups/";
 const TOMBSTONES = "deleted-backups/";
@@ -32,7 +34,15 @@ export async function writeManifest(
   manifest: Manifest,
   signal: AbortSignal,
 ): Promise<void> {
-  await store.put(manifestName(manifest.summary.id), Buffer.from(JSON.stringify(manifest), "utf8"), signal);
+  // Release 0.1.0 would restore a vector index as a global secondary index (V15).
+  const format =
+    vectorIndexesOf(manifest.definition).length > 0 ? ObjectFormat.withVectorIndexes : ObjectFormat.first;
+  await store.put(
+    manifestName(manifest.summary.id),
+    Buffer.from(JSON.stringify(manifest), "utf8"),
+    signal,
+    format,
+  );
 }
 
 /** Reads a manifest, even one with a tombstone. Throws DamagedObjectError if it is missing or damaged. */

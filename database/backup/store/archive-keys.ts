@@ -13,7 +13,10 @@ import { Aead, deriveKey, NONCE_BYTES } from "../../../core/crypto/aead.js";
 import { DamagedObjectError } from "../../../core/object-store.js";
 import type { RandomBytes } from "../../../core/random.js";
 
-const FORMAT_VERSION = 1;
+/** An object has the oldest format that fits it, so that older releases refuse only what they would restore wrongly. */
+export const ObjectFormat = { first: 1, withVectorIndexes: 2 } as const;
+export type ObjectFormat = (typeof ObjectFormat)[keyof typeof ObjectFormat];
+const FORMATS: readonly number[] = Object.values(ObjectFormat);
 const KEY_BYTES = 32;
 const KEY_ID_BYTES = 8;
 const HEADER_BYTES = 1 + KEY_ID_BYTES;
@@ -25,7 +28,7 @@ export class ArchiveKeys {
   readonly #clusterId: string;
   readonly #bytes: Buffer;
   readonly #randomBytes: RandomBytes;
-  readonly #keys: { readonly header: Buffer; readonly aead: Aead }[] = [];
+  readonly #keys: { readonly id: Buffer; readonly aead: Aead }[] = [];
 
   private constructor(clusterId: string, bytes: Uint8Array, randomBytes: RandomBytes) {
     this.#randomBytes = randomBytes;
@@ -33,8 +36,10 @@ export class ArchiveKeys {
     this.#bytes = Buffer.from(bytes);
     for (let at = 0; at < bytes.length; at += KEY_BYTES) {
       const key = bytes.subarray(at, at + KEY_BYTES);
-      const header = Buffer.of(FORMAT_VERSION, ...deriveKey(key, "key id").subarray(0, KEY_ID_BYTES));
-      this.#keys.push({ header, aead: new Aead(key) });
+      this.#keys.push({
+        id: Buffer.from(deriveKey(key, "key id").subarray(0, KEY_ID_BYTES)),
+        aead: new Aead(key),
+      });
     }
   }
 
@@ -76,8 +81,8 @@ export class ArchiveKeys {
 
   /** Returns `newer`, preceded by any of these keys that it lacks. Returns undefined if it has them all. */
   followedBy(newer: ArchiveKeys): ArchiveKeys | undefined {
-    const lacking = this.#keys.flatMap(({ header }, i) =>
-      newer.#keys.some((key) => key.header.equals(header))
+    const lacking = this.#keys.flatMap(({ id }, i) =>
+      newer.#keys.some((key) => key.id.equals(id))
         ? []
         : this.#bytes.subarray(i * KEY_BYTES, (i + 1) * KEY_BYTES),
     );
@@ -86,8 +91,9 @@ export class ArchiveKeys {
   }
 
   /** The result opens only under the same name, in the same cluster's folder. */
-  seal(name: string, plain: Uint8Array): Buffer {
-    const { header, aead } = this.#keys.at(-1)!;
+  seal(name: string, plain: Uint8Array, format: ObjectFormat = ObjectFormat.first): Buffer {
+    const { id, aead } = this.#keys.at(-1)!;
+    const header = Buffer.of(format, ...id);
     const sealed = aead.seal(
       plain,
       this.#binding(header, name),
@@ -100,22 +106,23 @@ export class ArchiveKeys {
 
   /** Throws DamagedObjectError. With `isNewestOnly`, it refuses the key from before the cluster had a secret. */
   open(name: string, sealed: Uint8Array, isNewestOnly = false): Buffer {
-    if (sealed.length > 0 && sealed[0] !== FORMAT_VERSION)
+    if (sealed.length > 0 && !FORMATS.includes(sealed[0]!))
       throw new DamagedObjectError(
         name,
         `is damaged, or has the format ${sealed[0]} of a newer version of Covey`,
       );
-    const key = this.#keys.find(({ header }) => header.equals(sealed.subarray(0, HEADER_BYTES)));
+    const header = sealed.subarray(0, HEADER_BYTES);
+    const key = this.#keys.find(({ id }) => id.equals(header.subarray(1)));
     if (key === undefined)
       throw new DamagedObjectError(name, "is damaged, or was sealed with an unknown key");
     if (isNewestOnly && key !== this.#keys.at(-1))
       throw new DamagedObjectError(name, "was sealed with a key that anyone could read in the store");
-    const plain = key.aead.open(sealed, this.#binding(key.header, name), HEADER_BYTES);
+    const plain = key.aead.open(sealed, this.#binding(header, name), HEADER_BYTES);
     if (plain === undefined) throw new DamagedObjectError(name, "is damaged: it was changed or renamed");
     return plain;
   }
 
-  #binding(header: Buffer, name: string): Buffer {
+  #binding(header: Uint8Array, name: string): Buffer {
     return Buffer.concat([header, Buffer.from(`${this.#clusterId}/${name}`)]);
   }
 }

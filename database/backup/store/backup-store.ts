@@ -2,6 +2,7 @@
 import type { z } from "zod";
 import { FormatError, parseDocument } from "../../../core/json-document.js";
 import { DamagedObjectError, type Bucket } from "../../../core/object-store.js";
+import type { ObjectFormat } from "./archive-keys.js";
 
 /** The objects with the cluster's identities. */
 export const CATALOG_PREFIX = "catalog/";
@@ -22,7 +23,7 @@ export interface StoredObject {
  */
 export interface BackupStore extends Pick<Bucket, "list" | "delete"> {
   /** Rejects with ObjectStoreError if `get` would refuse an object of this size (B21). */
-  put(name: string, content: Uint8Array, signal: AbortSignal): Promise<StoredObject>;
+  put(name: string, content: Uint8Array, signal: AbortSignal, format?: ObjectFormat): Promise<StoredObject>;
   /** Rejects with DamagedObjectError if the object is missing or altered, or if its content has another `sha256`. */
   get(name: string, signal: AbortSignal, sha256?: string): Promise<Uint8Array>;
 }

@@ -7,7 +7,7 @@ import {
   type Bucket,
   type ListedObject,
 } from "../../../core/object-store.js";
-import type { ArchiveKeys } from "./archive-keys.js";
+import type { ArchiveKeys, ObjectFormat } from "./archive-keys.js";
 import {
   CATALOG_PARTS_PREFIX,
   CATALOG_PREFIX,
@@ -38,7 +38,12 @@ export class SealedFolder implements BackupStore {
     this.#path = `${options.clusterId}/`;
   }
 
-  async put(name: string, content: Uint8Array, signal: AbortSignal): Promise<StoredObject> {
+  async put(
+    name: string,
+    content: Uint8Array,
+    signal: AbortSignal,
+    format?: ObjectFormat,
+  ): Promise<StoredObject> {
     const { bucket, compression, keys } = this.#options;
     if (content.length > CONTENT_BYTES_MAX)
       throw new ObjectStoreError(
@@ -47,7 +52,7 @@ export class SealedFolder implements BackupStore {
       );
     const sha256 = digestOf(content);
     const compressed = await compression.gzip(content);
-    const sealed = keys().seal(name, compressed);
+    const sealed = keys().seal(name, compressed, format);
     checkObjectSize(name, sealed.length);
     await this.#confirmWritable(signal);
     await bucket.put(this.#path + name, sealed, signal);

@@ -7,8 +7,8 @@ import {
   type BackupSummary,
 } from "../../backup/records/backup-record.js";
 import type { DatabaseConfig } from "../../database-config.js";
-import { derivedDataOf } from "../../tables/derived-data.js";
-import { describeTable, seconds, tableArn } from "../../tables/table-description.js";
+import { derivedDataOf, vectorIndexesOf } from "../../tables/derived-data.js";
+import { describeTable, describeVectorSchema, seconds, tableArn } from "../../tables/table-description.js";
 
 const STATUS = {
   creating: "CREATING",
@@ -56,6 +56,7 @@ export function backupDescription(
   if (definition === undefined) return { ...details, SourceTableDetails: sourceNames(config, backup) };
   const table = describeTable(config, definition, "ACTIVE") as Members;
   const { expiry } = derivedDataOf(definition);
+  const vectorIndexes = vectorIndexesOf(definition).filter(({ state }) => state !== "closing");
   return {
     ...details,
     SourceTableDetails: {
@@ -69,6 +70,7 @@ export function backupDescription(
     SourceTableFeatureDetails: {
       LocalSecondaryIndexes: indexInfos(table["LocalSecondaryIndexes"]),
       GlobalSecondaryIndexes: indexInfos(table["GlobalSecondaryIndexes"]),
+      ...(vectorIndexes.length > 0 && { VectorIndexes: vectorIndexes.map(describeVectorSchema) }),
       StreamDescription: table["StreamSpecification"],
       SSEDescription: table["SSEDescription"],
       ...(expiry !== undefined &&

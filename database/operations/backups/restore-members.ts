@@ -5,7 +5,7 @@ import type { Commit } from "../../jobs/bulk/bulk-jobs.js";
 import type { RestoreState } from "../../backup/records/load-jobs.js";
 import type { RequestContext } from "../../database.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
-import { derivedDataOf, type GlobalIndex } from "../../tables/derived-data.js";
+import { secondaryIndexesOf, vectorIndexesOf, type GlobalIndex } from "../../tables/derived-data.js";
 import type { OnDemandThroughput, Throughput } from "../../tables/index-settings.js";
 import {
   statusOf,
@@ -17,6 +17,7 @@ import {
 import {
   describeIndexSchema,
   describeTable,
+  describeVectorSchema,
   tableArn,
   tableKeySchema,
 } from "../../tables/table-description.js";
@@ -26,6 +27,8 @@ import * as members from "../../validation/members.js";
 import { invalid } from "../../validation/problems.js";
 import type { Shape } from "../../validation/shape.js";
 import * as tableMembers from "../../validation/table-members.js";
+import { schemaAttributes } from "../../validation/table-spec.js";
+import type { VectorIndexSpec } from "../../validation/vector-spec.js";
 import type { OperationPermission, Services } from "../operation.js";
 import { newTable, type CreateTableRequest } from "../tables/create-table.js";
 import { beforeDeadline } from "./deadline.js";
@@ -35,6 +38,7 @@ export interface RestoreRequest {
   readonly BillingModeOverride?: BillingMode;
   readonly GlobalSecondaryIndexOverride?: readonly GlobalIndexSpec[];
   readonly LocalSecondaryIndexOverride?: readonly IndexSpec[];
+  readonly VectorIndexOverride?: readonly VectorIndexSpec[];
   readonly ProvisionedThroughputOverride?: ProvisionedThroughput;
   readonly OnDemandThroughputOverride?: OnDemandSpec;
   readonly SSESpecificationOverride?: CreateTableRequest["SSESpecification"];
@@ -120,23 +124,29 @@ function creationRequest(source: BackedUpTable, request: RestoreRequest): Create
   /** The source's capacity settings apply only if its billing mode does. */
   const capacityOf = (from: Pick<GlobalIndex, "throughput" | "onDemandThroughput"> | undefined) =>
     from === undefined || mode !== source.billingMode ? {} : capacityMembers(mode, from);
-  const sourceIndexes = derivedDataOf(source).globalIndexes.filter(({ state }) => state !== "closing");
+  const sourceIndexes = secondaryIndexesOf(source).filter(({ state }) => state !== "closing");
   const global = (
     request.GlobalSecondaryIndexOverride ?? sourceIndexes.map((index) => describeIndexSchema(source, index))
   ).map((index) => ({ ...capacityOf(sourceIndexes.find(({ name }) => name === index.IndexName)), ...index }));
   const local = localIndexesOf(source, request);
   const KeySchema = tableKeySchema(source);
-  const keys = [KeySchema, ...[...local, ...global].map((index) => index.KeySchema)].flat();
+  const vector =
+    request.VectorIndexOverride ??
+    vectorIndexesOf(source)
+      .filter(({ state }) => state !== "closing")
+      .map(describeVectorSchema);
+  const needed = schemaAttributes([{ KeySchema }, ...local, ...global, ...vector]);
   const { ProvisionedThroughputOverride: provisioned, OnDemandThroughputOverride: onDemand } = request;
   const encryption = request.SSESpecificationOverride ?? encryptionOf(source);
   return {
     TableName: request.TargetTableName,
     KeySchema,
     AttributeDefinitions: usedAttributes(source)
-      .filter(({ name }) => keys.some(({ AttributeName }) => AttributeName === name))
+      .filter(({ name }) => needed.has(name))
       .map(({ name, type }) => ({ AttributeName: name, AttributeType: type })),
     ...(local.length > 0 && { LocalSecondaryIndexes: local }),
     ...(global.length > 0 && { GlobalSecondaryIndexes: global }),
+    ...(vector.length > 0 && { VectorIndexes: vector }),
     BillingMode: mode,
     ...capacityOf(source),
     ...(provisioned && { ProvisionedThroughput: provisioned }),

@@ -1,9 +1,9 @@
-/** Resolves the table or index that a Query or Scan reads. */
+/** Resolves the table or index that a Query, Scan or search reads. */
 import { CoveyError, validationError } from "../../../core/errors.js";
 import type { ReadOptions } from "../../../replication/partitions.js";
 import type { RequestContext } from "../../database.js";
 import type { BoundCondition, BoundProjection, Path } from "../../expressions/expressions.js";
-import { globalIndexNamed } from "../../tables/derived-data.js";
+import { globalIndexNamed, isVectorIndex, type VectorIndex } from "../../tables/derived-data.js";
 import {
   isGlobalIndex,
   localIndexNamed,
@@ -11,6 +11,7 @@ import {
   type TableDefinition,
   type TableIndex,
 } from "../../tables/table-definition.js";
+import { onlySearchable } from "../../tables/query-range.js";
 import { invalid } from "../../validation/problems.js";
 import type { Services } from "../operation.js";
 import type { PageMembers, ReadSource } from "./page-members.js";
@@ -38,6 +39,18 @@ export async function readSource(request: PageMembers, { tables }: Services): Pr
   return { table, index };
 }
 
+/** Like `readSource`, for a vector index. */
+export async function searchSource(
+  { TableName: tableName, IndexName: name }: { readonly TableName: string; readonly IndexName: string },
+  { tables }: Services,
+): Promise<ReadSource & { readonly index: VectorIndex }> {
+  if (searchableIndex(tables.usable(tableName), name) instanceof CoveyError) await tables.refresh();
+  const table = tables.usable(tableName);
+  const index = searchableIndex(table, name);
+  if (index instanceof CoveyError) throw index;
+  return { table, index };
+}
+
 /** Returns the options for reading pages of `source`. A synchronous global index is always read strongly (X19). */
 export function pageReadOptions(
   request: Pick<PageMembers, "ConsistentRead">,
@@ -56,10 +69,20 @@ function readableIndex(table: TableDefinition, name: string): TableIndex | Covey
   if (index === undefined || (isGlobalIndex(index) && index.state === "closing")) {
     return validationError(`The table does not have the specified index: ${name}`);
   }
+  if (isVectorIndex(index)) return onlySearchable(index);
   if (isGlobalIndex(index) && index.state === "building") {
     return validationError(`Cannot read from backfilling global secondary index: ${name}`);
   }
   return index;
+}
+
+function searchableIndex(table: TableDefinition, name: string): VectorIndex | CoveyError {
+  const index = globalIndexNamed(table, name);
+  if (index === undefined || !isVectorIndex(index) || index.state === "closing")
+    return validationError(`The table does not have the specified index: ${name}`);
+  return index.state === "building"
+    ? validationError(`Cannot search backfilling vector index: ${name}`)
+    : index;
 }
 
 /** Throws ValidationException if the request asks a global index for attributes that it does not project. */
@@ -71,7 +94,9 @@ export function checkProjected(
   if (index === undefined || !isGlobalIndex(index)) return;
   const missing = new Set(unprojected(table, index, projection?.paths));
   if (missing.size > 0) {
-    throw invalid(`Global secondary index ${index.name} does not project [${[...missing].join(", ")}]`);
+    throw invalid(
+      `${isVectorIndex(index) ? "Vector" : "Global secondary"} index ${index.name} does not project [${[...missing].join(", ")}]`,
+    );
   }
   if (request.Select === "ALL_ATTRIBUTES" && index.projection !== "ALL") {
     throw invalid(

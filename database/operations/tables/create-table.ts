@@ -17,6 +17,7 @@ import * as tableMembers from "../../validation/table-members.js";
 import { checkedKeys, type TableKeys, type TableSpec } from "../../validation/table-spec.js";
 import { checkTags, type TagInput } from "../../validation/tags.js";
 import { withFirstStream } from "../../validation/stream-specification.js";
+import { checkVectorIndexes } from "../../validation/vector-spec.js";
 import { tagMap } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { boundPolicy, checkPolicy, newPolicy } from "../policies/policy-members.js";
@@ -175,5 +176,6 @@ function definitionOf(
     ...(mode === "PAY_PER_REQUEST" && { onDemandSinceMs: createdAtMs }),
     ...definedSettings(request, services.config, services.tables.sealsNewTables),
   };
+  checkVectorIndexes(table, services.clusterVersion());
   return withWarmThroughput(table, request);
 }

@@ -17,6 +17,7 @@ const OMITTED: ReadonlySet<string> = new Set([
   "AttributeDefinitions",
   "LocalSecondaryIndexes",
   "GlobalSecondaryIndexes",
+  "VectorIndexes",
 ]);
 
 export const deleteTable: Operation<{ readonly TableName: string }> = {

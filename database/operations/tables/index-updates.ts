@@ -1,5 +1,5 @@
 /**
- * Handles GlobalSecondaryIndexUpdates in UpdateTable. Only one index can be created or deleted at a time, but any
+ * Handles GlobalSecondaryIndexUpdates and VectorIndexUpdates in UpdateTable. Only one index can be created or deleted at a time, but any
  * number can change their throughput.
  */
 import { CoveyError, validationError } from "../../../core/errors.js";
@@ -8,6 +8,9 @@ import {
   addGlobalIndex,
   derivedDataOf,
   changeGlobalIndex,
+  secondaryIndexesOf,
+  vectorIndexesOf,
+  filtersOf,
   withDerivedData,
   type DerivedData,
   type GlobalIndex,
@@ -33,6 +36,7 @@ import {
   type GlobalIndexSpec,
 } from "../../validation/index-spec.js";
 import { invalid } from "../../validation/problems.js";
+import { vectorIndexOf, type VectorIndexSpec } from "../../validation/vector-spec.js";
 
 interface IndexUpdate {
   readonly Create?: GlobalIndexSpec;
@@ -43,6 +47,9 @@ interface IndexUpdate {
 export interface IndexUpdates {
   readonly AttributeDefinitions?: readonly AttributeDefinition[];
   readonly GlobalSecondaryIndexUpdates?: readonly IndexUpdate[];
+  readonly VectorIndexUpdates?: readonly (Pick<IndexUpdate, "Delete"> & {
+    readonly Create?: VectorIndexSpec;
+  })[];
 }
 
 const IN_USE = "Attempt to change a resource which is still in use: ";
@@ -51,8 +58,16 @@ const IN_USE = "Attempt to change a resource which is still in use: ";
  * Runs the checks that do not depend on the table. Throws ValidationException, or LimitExceededException if more than
  * one index is created or deleted.
  */
-export function checkIndexUpdates({ GlobalSecondaryIndexUpdates: updates }: IndexUpdates): void {
-  if (updates === undefined) return;
+export function checkIndexUpdates(request: IndexUpdates): void {
+  const { GlobalSecondaryIndexUpdates: updates, VectorIndexUpdates: vectorUpdates = [] } = request;
+  if (updates !== undefined) checkGlobalUpdates(updates);
+  if (vectorUpdates.some(({ Create, Delete }) => (Create === undefined) === (Delete === undefined)))
+    throw invalid("A VectorIndexUpdate must have exactly one of Create and Delete");
+  const changes = updates?.filter(({ Update }) => Update === undefined) ?? [];
+  if (changes.length + vectorUpdates.length > 1) throw oneAtATime();
+}
+
+function checkGlobalUpdates(updates: readonly IndexUpdate[]): void {
   if (updates.length === 0) throw invalid("List of GlobalSecondaryIndexUpdates is empty");
   const names = new Set<string>();
   for (const { Create, Update, Delete } of updates) {
@@ -77,7 +92,6 @@ export function checkIndexUpdates({ GlobalSecondaryIndexUpdates: updates }: Inde
     names.add(name);
     if (Create !== undefined) checkKeyCount(Create, "global");
   }
-  if (updates.filter(({ Update }) => Update === undefined).length > 1) throw oneAtATime();
 }
 
 /**
@@ -90,18 +104,23 @@ export function withIndexUpdates(
   request: IndexUpdates,
   nowMs: number,
 ): TableDefinition {
-  const updates = request.GlobalSecondaryIndexUpdates ?? [];
+  const { GlobalSecondaryIndexUpdates: updates = [], VectorIndexUpdates: vectorUpdates = [] } = request;
   let derived = derivedDataOf(table);
-  if (updates.length === 0 && derived.globalIndexes.length === 0) return table;
+  if (updates.length + vectorUpdates.length + derived.globalIndexes.length === 0) return table;
   if (before.billingMode !== table.billingMode) derived = withNewBilling(table, derived, updates);
   for (const { Update: update } of updates) {
     if (update === undefined) continue;
     const index = indexToChange(table, update.IndexName, "update");
     derived = changeGlobalIndex(derived, index.id, updatedThroughput(table, index, update, nowMs));
   }
-  for (const { Create: create, Delete: remove } of updates) {
-    if (create !== undefined) return withNewIndex(table, derived, create, request.AttributeDefinitions);
-    if (remove !== undefined) return withClosedIndex(table, derived, remove.IndexName);
+  for (const { Create: create, Delete: remove } of [...updates, ...vectorUpdates]) {
+    if (create !== undefined) return withNewIndex(table, derived, create, request.AttributeDefinitions ?? []);
+    if (remove === undefined) continue;
+    const index =
+      vectorUpdates.length > 0
+        ? liveIndex(table, vectorIndexesOf(table), remove.IndexName)
+        : indexToChange(table, remove.IndexName, "delete");
+    return withClosedIndex(table, derived, index);
   }
   // No index was added or removed, so skip `withDerivedData`. Partitions maintain the same indexes as before and do not
   // need a new revision.
@@ -111,8 +130,8 @@ export function withIndexUpdates(
 function withNewIndex(
   table: TableDefinition,
   derived: DerivedData,
-  spec: GlobalIndexSpec,
-  definitions: readonly AttributeDefinition[] | undefined,
+  spec: GlobalIndexSpec | VectorIndexSpec,
+  definitions: readonly AttributeDefinition[],
 ): TableDefinition {
   const { globalIndexes } = derived;
   const isNamed = ({ name }: { readonly name: string }): boolean => name === spec.IndexName;
@@ -120,29 +139,49 @@ function withNewIndex(
     throw validationError("Attempting to create an index which already exists");
   }
   if (globalIndexes.some(({ state }) => state !== "active")) throw oneAtATime();
-  if (globalIndexes.length >= GLOBAL_INDEXES_MAX) {
+  const index =
+    "KeySchema" in spec ? newGlobalIndex(table, spec, definitions) : newVectorIndex(table, spec, definitions);
+  checkIncludedCount([...table.localIndexes, ...globalIndexes, index]);
+  const attributes = mergedAttributes(table, index);
+  return withDerivedData({ ...table, attributes }, addGlobalIndex(derived, index));
+}
+
+/** The search schema may also use attributes that the table has defined before. */
+function newVectorIndex(
+  table: TableDefinition,
+  spec: VectorIndexSpec,
+  definitions: readonly AttributeDefinition[],
+): Omit<GlobalIndex, "id"> {
+  refuseRepeatedDefinitions(definitions);
+  const known = usedAttributes(table).map(({ name, type }) => ({ AttributeName: name, AttributeType: type }));
+  return vectorIndexOf(spec, [...definitions, ...known], "building");
+}
+
+function newGlobalIndex(
+  table: TableDefinition,
+  spec: GlobalIndexSpec,
+  definitions: readonly AttributeDefinition[],
+): Omit<GlobalIndex, "id"> {
+  if (secondaryIndexesOf(table).length >= GLOBAL_INDEXES_MAX) {
     throw new CoveyError(
       "LimitExceededException",
       `Subscriber limit exceeded: Number of global secondary indexes exceeds per-table limit of ${GLOBAL_INDEXES_MAX}`,
     );
   }
-  if (definitions === undefined || definitions.length === 0) {
+  if (definitions.length === 0) {
     throw invalid(`AttributeDefinitions is not specified for index: ${spec.IndexName}`);
   }
   refuseRepeatedDefinitions(definitions);
   checkGlobalKeySchema(spec, definitions);
   checkProjection(spec);
   checkNewIndexThroughput(spec, table.billingMode, "UpdateTable");
-  const index = globalIndexOf(spec, definitions, "building");
-  checkIncludedCount([...table.localIndexes, ...globalIndexes, index]);
-  const attributes = mergedAttributes(table, index);
-  return withDerivedData({ ...table, attributes }, addGlobalIndex(derived, index));
+  return globalIndexOf(spec, definitions, "building");
 }
 
 function mergedAttributes(table: TableDefinition, index: IndexKey): KeyAttribute[] {
   const known = usedAttributes(table);
   const added: KeyAttribute[] = [];
-  for (const key of [...index.partition, ...index.sort]) {
+  for (const key of attributesOf(index)) {
     const same = known.find(({ name }) => name === key.name);
     if (same === undefined) added.push(key);
     else if (same.type !== key.type) throw redefined(keyWith(table, key.name), index);
@@ -150,7 +189,11 @@ function mergedAttributes(table: TableDefinition, index: IndexKey): KeyAttribute
   return [...known, ...added];
 }
 
-type IndexKey = Pick<GlobalIndex, "partition" | "sort">;
+type IndexKey = Pick<GlobalIndex, "partition" | "sort" | "vector">;
+
+function attributesOf(key: IndexKey): readonly KeyAttribute[] {
+  return [...key.partition, ...key.sort, ...filtersOf(key)];
+}
 
 /** Returns the first table or index key that uses the attribute. */
 function keyWith(table: TableDefinition, attribute: string): IndexKey {
@@ -160,7 +203,7 @@ function keyWith(table: TableDefinition, attribute: string): IndexKey {
     ...table.localIndexes.map((index) => ({ partition: [partition], sort: [index.sort] })),
     ...derivedDataOf(table).globalIndexes,
   ];
-  return keys.find((key) => [...key.partition, ...key.sort].some(({ name }) => name === attribute))!;
+  return keys.find((key) => attributesOf(key).some(({ name }) => name === attribute))!;
 }
 
 function redefined(before: IndexKey, asked: IndexKey): CoveyError {
@@ -170,17 +213,18 @@ function redefined(before: IndexKey, asked: IndexKey): CoveyError {
   );
 }
 
-function schemaText({ partition, sort }: IndexKey): string {
+function schemaText(key: IndexKey): string {
+  const { partition, sort } = key;
   const elements = [
     ...partition.map(({ name, type }) => `${name}:${type}:HASH`),
     ...sort.map(({ name, type }) => `${name}:${type}:RANGE`),
+    ...filtersOf(key).map(({ name, type }) => `${name}:${type}:INLINE_FILTER`),
   ];
   return `Schema:[${elements.map((element) => `SchemaElement: key{${element}}`).join(", ")}]`;
 }
 
 /** Marks the index as closing, which stops writes to it. `SchemaChanger` then deletes its rows. */
-function withClosedIndex(table: TableDefinition, derived: DerivedData, name: string): TableDefinition {
-  const index = indexToChange(table, name, "delete");
+function withClosedIndex(table: TableDefinition, derived: DerivedData, index: GlobalIndex): TableDefinition {
   if (index.state === "building" && index.backfilling !== true) {
     throw inUse(
       table,
@@ -198,7 +242,11 @@ function indexToChange(table: TableDefinition, name: string, action: "update" | 
   if (localIndexNamed(table, name) !== undefined) {
     throw validationError(`Cannot ${action} an index that is not a GlobalSecondaryIndex: ${name}`);
   }
-  const index = derivedDataOf(table).globalIndexes.find((one) => one.name === name);
+  return liveIndex(table, secondaryIndexesOf(table), name);
+}
+
+function liveIndex(table: TableDefinition, indexes: readonly GlobalIndex[], name: string): GlobalIndex {
+  const index = indexes.find((one) => one.name === name);
   if (index === undefined) {
     throw new CoveyError(
       "ResourceNotFoundException",
@@ -249,7 +297,7 @@ function withNewBilling(
 ): DerivedData {
   const onDemand = table.billingMode === "PAY_PER_REQUEST";
   const updated = updates.map(({ Update: update }) => update?.IndexName);
-  const silent = derived.globalIndexes.filter(
+  const silent = secondaryIndexesOf(table).filter(
     ({ name, state }) => state !== "closing" && !updated.includes(name),
   );
   if (!onDemand && silent.length > 0) {

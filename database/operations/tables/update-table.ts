@@ -8,6 +8,7 @@ import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import * as tableMembers from "../../validation/table-members.js";
 import { changedStream, checkStreamChange } from "../../validation/stream-specification.js";
+import { checkVectorIndexes } from "../../validation/vector-spec.js";
 import { refuseMissingName } from "./create-table.js";
 import { checkIndexUpdates, withIndexUpdates, type IndexUpdates } from "./index-updates.js";
 import { onTable } from "../permissions/table-permissions.js";
@@ -26,6 +27,8 @@ export const updateTable: Operation<UpdateTableRequest> = {
       tableName: "TableName",
       createdIndexes: "GlobalSecondaryIndexUpdates.Create.IndexName",
       deletedIndexes: "GlobalSecondaryIndexUpdates.Delete.IndexName",
+      createdVectorIndexes: "VectorIndexUpdates.Create.IndexName",
+      deletedVectorIndexes: "VectorIndexUpdates.Delete.IndexName",
     },
   },
   resultBytesMax: () => 0,
@@ -33,10 +36,11 @@ export const updateTable: Operation<UpdateTableRequest> = {
   // The other settings have a fixed size.
   removes: ({
     GlobalSecondaryIndexUpdates: updates = [],
+    VectorIndexUpdates: vectorUpdates = [],
     StreamSpecification: stream,
     SSESpecification: sse,
   }) =>
-    updates.every(({ Create }) => Create === undefined) &&
+    [...updates, ...vectorUpdates].every(({ Create }) => Create === undefined) &&
     stream?.StreamEnabled !== true &&
     sse?.KMSMasterKeyId === undefined,
   shape: structure("UpdateTableInput", {
@@ -51,7 +55,7 @@ export const updateTable: Operation<UpdateTableRequest> = {
     GlobalTableWitnessUpdates: tableMembers.GLOBAL_TABLES,
     GlobalTableSettingsReplicationMode: tableMembers.GLOBAL_TABLES,
     DisassociationProtectionEnabled: tableMembers.GLOBAL_TABLES,
-    VectorIndexUpdates: tableMembers.VECTOR_INDEXES,
+    VectorIndexUpdates: tableMembers.VECTOR_INDEX_UPDATES,
     ...tableMembers.SETTINGS,
   }),
   checkFirst: refuseMissingName,
@@ -103,7 +107,9 @@ function changed(table: TableDefinition, request: UpdateTableRequest, services: 
     replacedThroughput: { atRevision: table.revision + 1, ...table.throughput },
     ...definedSettings(request, services.config, table.keyring !== undefined, table),
   };
-  return withWarmThroughput(withIndexUpdates(table, changedTable, request, nowMs), request);
+  const withIndexes = withIndexUpdates(table, changedTable, request, nowMs);
+  checkVectorIndexes(withIndexes, services.clusterVersion());
+  return withWarmThroughput(withIndexes, request);
 }
 
 function changedBilling(

@@ -237,6 +237,15 @@ groups:
           summary: A global index is behind
           description: "Changes on {{ $labels.instance }} have waited for a global index for {{ $value | humanizeDuration }}."
           runbook_url: docs/runbooks/CoveyIndexBehind.md
+      - alert: CoveyVectorMemoryFull
+        expr: rate(covey_vector_row_scans_total[10m]) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: Vector indexes do not fit in memory
+          description: "Searches on {{ $labels.instance }} read vectors from the store, because vectorMemory is too small."
+          runbook_url: docs/runbooks/CoveyVectorMemoryFull.md
       - alert: CoveyStreamReadersBehind
         expr: |
           histogram_quantile(0.9, sum by (job, table, le) (rate(covey_stream_read_age_seconds_bucket[10m]))) > 3600

@@ -47,6 +47,10 @@ export const nodeDetails = z.object({
     .describe(
       "How far the cluster's clocks have jumped ahead, while expiry still ignores that; otherwise 0.",
     ),
+  lacksVectorMemory: z
+    .boolean()
+    .optional()
+    .describe("True if vectors that were searched in the last ten minutes did not fit in `vectorMemory`."),
   openFilesMax: count.optional().describe("The process's limit, if it has one."),
   security: z.object({
     verifiesSignatures: z.boolean(),

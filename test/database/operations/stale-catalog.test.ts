@@ -66,6 +66,7 @@ function staleCoordinator(): (
     },
   };
   const database = createDatabase({
+    vectors: node.vectors,
     backup: backupDependencies(copy),
     partitions,
     local: partitions,

@@ -32,7 +32,9 @@ function prepareOf(pk: string): TransactionCommand {
 
 /** Evaluates a command on the parent's rows, in a partition that owns only the item "child". */
 async function inChild(command: TransactionCommand) {
-  const write = createMachine({ tables: node.tables, clock: node.clock }).decodeWrite(encodeCommand(command));
+  const write = createMachine({ tables: node.tables, vectors: node.vectors, clock: node.clock }).decodeWrite(
+    encodeCommand(command),
+  );
   const { token } = addressOf("child");
   return write.evaluate({
     values: await node.partitions.localPartition(0)!.view.getMany(write.keys),

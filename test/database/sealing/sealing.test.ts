@@ -70,7 +70,7 @@ async function start(encryptAtRest = true, cacheBytes = ROOMY_CACHE_BYTES): Prom
 
 /** Evaluates a command as a leader with this catalog would. */
 async function evaluate(tables: TableLookup, command: Uint8Array): Promise<string> {
-  const write = createMachine({ tables, clock: node.clock }).decodeWrite(command);
+  const write = createMachine({ tables, vectors: node.vectors, clock: node.clock }).decodeWrite(command);
   const values = await view().getMany(write.keys);
   return write.evaluate({
     values,
@@ -82,7 +82,7 @@ async function evaluate(tables: TableLookup, command: Uint8Array): Promise<strin
 }
 
 function read(tables: TableLookup, pk: string): Promise<Uint8Array> {
-  return createMachine({ tables, clock: node.clock }).read(
+  return createMachine({ tables, vectors: node.vectors, clock: node.clock }).read(
     encodeReadRequest({ kind: "get", keys: [rowKey(pk)], clauses: NO_CLAUSES }),
     view(),
   );

@@ -9,6 +9,7 @@ const SECTIONS: readonly (readonly [string, RegExp])[] = [
   ["Requests", /^covey_(admission|request|http|memory)/],
   ["Signatures and audit log", /^covey_(auth|audit)_/],
   ["Tables", /^covey_(table|capacity|consumed|throttled|items|stream)/],
+  ["Vector search", /^covey_vector_/],
   ["Global indexes", /^covey_(outbox|index)/],
   ["Backups", /^covey_backup_/],
   ["Background jobs", /^covey_(job|background)_/],

@@ -7,6 +7,7 @@ import { TABLES } from "../../../support/policies.js";
 import { runThrough, runUntil } from "../../../support/run-clock.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable, tableRequest } from "../../../support/tables.js";
+import { vectorIndex } from "../../../support/vectors.js";
 
 export type Call = readonly [operation: string, input: object];
 
@@ -99,6 +100,7 @@ export class Game extends SingleNode {
       globalIndexes: ["ByGame game:S player:S ALL", "ByBoth game:S,player:S - ALL"],
       request: {
         StreamSpecification: { StreamEnabled: true, StreamViewType: "NEW_IMAGE" },
+        VectorIndexes: [vectorIndex("ByStyle", "COSINE", [], 1)],
         Tags: [{ Key: "Team", Value: "red" }],
       },
     });

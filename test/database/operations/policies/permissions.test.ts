@@ -37,6 +37,7 @@ function everyCall({ streamArn, shard, iterator, backupArn: BackupArn, importArn
     scan(),
     scan({ IndexName: "ByGame" }),
     query({ IndexName: "ByScore" }),
+    ["SearchVectors", { TableName, IndexName: "ByStyle", SearchVector: [{ N: "1" }], TopK: 1 }],
     sql(`SELECT * FROM Scores.ByGame ${where()}`),
     ...each("ListTables ListStreams DescribeLimits DescribeEndpoints", {}),
     ...each("DescribeTable DescribeTimeToLive DescribeContinuousBackups", { TableName }),

@@ -24,6 +24,7 @@ beforeEach(async () => {
 function transact(start: { startId: string; bootCount: number }, TransactItems: object[], token = "token") {
   const { partitions, tables, clock } = sdk.node;
   const database = createDatabase({
+    vectors: sdk.node.vectors,
     backup: backupDependencies(sdk.node.group),
     partitions,
     local: partitions,

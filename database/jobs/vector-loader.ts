@@ -1,0 +1,88 @@
+/** Loads vector indexes without a `HASH` attribute before they are searched (V11), and keeps all loaded groups up to date. */
+import { CoveyError } from "../../core/errors.js";
+import { globalIndexRows } from "../records/derived-key.js";
+import { vectorIndexesOf } from "../tables/derived-data.js";
+import { vectorIndexAt } from "../vectors/candidates-read.js";
+import { BATCH_ROWS, type GroupSource } from "../vectors/group-rows.js";
+import type { Group } from "../vectors/group.js";
+import type { VectorCache } from "../vectors/vector-cache.js";
+import type { Attempt, Job, JobContext, Task } from "./runner/job.js";
+
+export interface VectorLoaderOptions extends JobContext {
+  readonly vectors: VectorCache;
+}
+
+export class VectorLoader implements Job {
+  readonly name = "vector-load";
+  readonly owner = "anyNode";
+  readonly pollMs = 500;
+  readonly jitter = false;
+  readonly concurrency = 1;
+  readonly retry = "nextPoll";
+  readonly #options: VectorLoaderOptions;
+  /** The indexes to load, as of one generation of the catalog. */
+  #wanted: readonly Omit<GroupSource, "view">[] = [];
+  #generation: number | undefined;
+
+  constructor(options: VectorLoaderOptions) {
+    this.#options = options;
+  }
+
+  find(): readonly Task[] {
+    const hasWork = this.#indexes().length > 0 || this.#options.vectors.usedBytes > 0;
+    return hasWork ? [{ id: "this node", partition: 0 }] : [];
+  }
+
+  async run(_task: Task, attempt: Attempt): Promise<void> {
+    const { local, vectors } = this.#options;
+    for (const wanted of this.#indexes())
+      await vectors.slice.run(() => {
+        for (const { view } of local.localPartitions()) vectors.preload({ ...wanted, view });
+      });
+    for (const group of vectors.groups()) {
+      const source = await vectors.slice.run(() => this.#sourceOf(group));
+      if (source === undefined) vectors.drop(group);
+      else if (!attempt.signal.aborted) await this.#update(group, source, attempt);
+    }
+  }
+
+  async #update(group: Group, source: GroupSource, { step, deferFailure }: Attempt): Promise<void> {
+    const { local, vectors } = this.#options;
+    const { lastChange } = group;
+    try {
+      while (group.isBehind(lastChange)) await step(() => group.advance(source));
+      // A small `HASH` value takes a whole page, and one read loads it again.
+      if (source.index.partition.length > 0 && (group.codes?.count ?? 0) < BATCH_ROWS) vectors.drop(group);
+      else await vectors.slice.run(() => vectors.checkCenter(group, source));
+    } catch (error) {
+      if (error instanceof CoveyError) deferFailure(error);
+      else if (error instanceof RangeError || error instanceof TypeError) {
+        // The store never throws these. A bug in a cache must not stop the node again after every restart.
+        vectors.drop(group);
+        deferFailure(
+          new CoveyError("InternalServerError", `loading vectors failed: ${error.message}`, { cause: error }),
+        );
+      } else local.localPartition(group.range.partition)?.readFailed(error);
+    }
+  }
+
+  /** Returns undefined if the index or the replica is gone, or the partition has split. */
+  #sourceOf({ prefix, range }: Group): GroupSource | undefined {
+    const view = this.#options.local.localPartition(range.partition)?.view;
+    const index = vectorIndexAt(this.#options.tables, prefix);
+    if (index === undefined || index.state === "closing" || view?.range.depth !== range.depth)
+      return undefined;
+    return { view, index, prefix };
+  }
+
+  #indexes(): readonly Omit<GroupSource, "view">[] {
+    const { tables } = this.#options;
+    if (this.#generation === tables.generation) return this.#wanted;
+    this.#generation = tables.generation;
+    return (this.#wanted = tables.all().flatMap((table) =>
+      vectorIndexesOf(table)
+        .filter(({ state, partition }) => state !== "closing" && partition.length === 0)
+        .map((index) => ({ index, prefix: globalIndexRows(table.id, index.id) })),
+    ));
+  }
+}

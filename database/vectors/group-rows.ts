@@ -1,0 +1,75 @@
+/** Reads and decodes the rows of one group at a replica. */
+import { Semaphore } from "../../core/async/semaphore.js";
+import { keyAfter, prefixEnd } from "../../core/bytes.js";
+import type { PartitionView, Row } from "../../replication/machine.js";
+import type { TimeSlice } from "../../replication/time-slice.js";
+import { ownRows } from "../replica/own-rows.js";
+import { jsonOfRow } from "../sealing/sealed-item.js";
+import type { VectorIndex } from "../tables/derived-data.js";
+import type { TableLookup } from "../tables/table-catalog.js";
+import { decodeVectorRow, type VectorRow } from "./distance.js";
+
+/** A row may have 400 KB, so batches are short, and a node holds only a few at a time. */
+export const BATCH_ROWS = 32;
+const BATCHES_MAX = 8;
+
+/** A group, and the view through which to read it. */
+export interface GroupSource {
+  /** The replica's whole view, whose range follows a split. */
+  readonly view: PartitionView;
+  readonly index: VectorIndex;
+  /** The key prefix of the group's rows. */
+  readonly prefix: Uint8Array;
+}
+
+export interface GroupRow extends VectorRow {
+  /** The row's key without the group's prefix. */
+  readonly key: Uint8Array;
+  readonly rowBytes: number;
+}
+
+/** One per node. Its methods reject with the store's errors, and with CoveyError if a row cannot be decrypted (E8). */
+export class GroupRows {
+  readonly #tables: TableLookup;
+  readonly #slice: TimeSlice;
+  readonly #batches = new Semaphore(BATCHES_MAX);
+
+  constructor(tables: TableLookup, slice: TimeSlice) {
+    this.#tables = tables;
+    this.#slice = slice;
+  }
+
+  /** Passes one batch of rows, from `gte` on, to `use`. Resolves to the start of the next batch, if there may be one. */
+  scan(source: GroupSource, gte: Uint8Array, use: (row: GroupRow) => void): Promise<Uint8Array | undefined> {
+    return this.#batches.take(async () => {
+      const range = { gte, lt: prefixEnd(source.prefix)!, limit: BATCH_ROWS, bypassesCache: true };
+      const rows = await ownRows(source.view).scan(range);
+      await this.#decode(source, rows, use);
+      return rows.length < BATCH_ROWS ? undefined : keyAfter(rows.at(-1)!.key);
+    });
+  }
+
+  /** Passes the rows with these keys to `use`. Resolves to the keys that have no row. */
+  get(source: GroupSource, keys: readonly Uint8Array[], use: (row: GroupRow) => void): Promise<Uint8Array[]> {
+    return this.#batches.take(async () => {
+      const values = await source.view.getMany(keys);
+      const rows = values.flatMap((value, i) => (value === undefined ? [] : [{ key: keys[i]!, value }]));
+      await this.#decode(source, rows, use);
+      return keys.filter((_, i) => values[i] === undefined);
+    });
+  }
+
+  async #decode(
+    { index, prefix }: GroupSource,
+    rows: readonly Row[],
+    use: (row: GroupRow) => void,
+  ): Promise<void> {
+    for (const { key, value } of rows) {
+      while (this.#slice.isUsedUp) await this.#slice.nextTurn();
+      this.#slice.measure(() => {
+        const { item, floats } = decodeVectorRow(index, jsonOfRow(this.#tables, key, value));
+        use({ item, floats, key: key.subarray(prefix.length), rowBytes: value.length });
+      });
+    }
+  }
+}

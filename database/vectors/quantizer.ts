@@ -1,0 +1,132 @@
+/**
+ * Scalar quantization (V3), and the bounds that follow from it (V6).
+ *
+ * A vector is normalized for `COSINE`, the group's center is subtracted, and the rest is rounded to multiples of a scale. Each
+ * rounding error is taken to be uniform, with a standard deviation of scale / √12 (Widrow and Kollár, "Quantization Noise",
+ * 2008, chapter 4). With up to three dimensions, a bound always holds. With more, it fails about once in a thousand, and only
+ * slightly. Elements that round to zero are not random errors, but a lost part of the vector, so they count in full.
+ */
+import type { DistanceFunction } from "../tables/derived-data.js";
+import { DIMENSIONS_MAX } from "../records/vector-value.js";
+import { dot } from "./distance.js";
+
+const CODE_MAX = 127;
+/** With 12 bits, the kernel's sum fits in 32 bits even for DIMENSIONS_MAX. */
+const QUERY_MAX = 2_047;
+const STANDARD_ERRORS = 3;
+
+/** Holds the centered vector while it is rounded. */
+const centered = new Float64Array(DIMENSIONS_MAX);
+
+export interface Rounding {
+  /** The size of one rounding step. */
+  readonly scale: number;
+  /** The length of the centered vector. */
+  readonly norm: number;
+  /** How much the rounding may change a product with a unit vector, in steps. */
+  readonly error: number;
+}
+
+export class Quantizer {
+  readonly #distance: DistanceFunction;
+  readonly #center: Float32Array;
+
+  /** `sample` must not be empty. */
+  constructor(distance: DistanceFunction, sample: readonly Float32Array[]) {
+    this.#distance = distance;
+    this.#center = medianOf(
+      sample.map((floats) => {
+        const factor = this.#factorOf(floats);
+        return floats.map((float) => float * factor);
+      }),
+    );
+  }
+
+  /** Writes the vector's code to `code`. */
+  encode(floats: Float32Array, code: Int8Array): Rounding {
+    return this.#round(floats, 1, CODE_MAX, code);
+  }
+
+  /** Writes the rounded query to `rounded`. */
+  prepare(query: Float32Array, rounded: Int16Array): Bounds {
+    // All distances are 1 then, and a lower bound would make the search read every row.
+    if (this.#factorOf(query) === 0) return { of: () => 1 };
+    const isProduct = this.#distance === "DOT_PRODUCT";
+    const rounding = this.#round(query, isProduct ? 0 : 1, QUERY_MAX, rounded);
+    return new QueryBounds(this.#distance, rounding, isProduct ? dot(query, this.#center) : 0);
+  }
+
+  #round(floats: Float32Array, centers: 0 | 1, max: number, rounded: Int8Array | Int16Array): Rounding {
+    const center = this.#center;
+    const factor = this.#factorOf(floats);
+    let largest = 0;
+    // For `COSINE`, a zero vector counts as a unit vector in a dimension of its own, so its distance to all others is 1.
+    let squares = factor === 0 ? 1 : 0;
+    for (let i = 0; i < center.length; i++) {
+      const value = (centered[i] = floats[i]! * factor - centers * center[i]!);
+      if (Math.abs(value) > largest) largest = Math.abs(value);
+      squares += value * value;
+    }
+    const inverse = largest === 0 ? 0 : max / largest;
+    let lost = 0;
+    for (let i = 0; i < center.length; i++) {
+      const steps = centered[i]! * inverse;
+      rounded[i] = Math.floor(steps + 0.5);
+      if (rounded[i] === 0) lost += steps * steps;
+    }
+    return {
+      scale: largest / max,
+      norm: Math.sqrt(squares),
+      error: Math.sqrt(STANDARD_ERRORS ** 2 / 12 + lost),
+    };
+  }
+
+  #factorOf(floats: Float32Array): number {
+    if (this.#distance !== "COSINE") return 1;
+    const norm = Math.sqrt(dot(floats, floats));
+    return norm === 0 ? 0 : 1 / norm;
+  }
+}
+
+/** Turns the kernel's results for one query into lower bounds of the distance. */
+export type Bounds = Pick<QueryBounds, "of">;
+
+class QueryBounds {
+  readonly #distance: DistanceFunction;
+  readonly #query: Rounding;
+  readonly #centerProduct: number;
+
+  constructor(distance: DistanceFunction, query: Rounding, centerProduct: number) {
+    this.#distance = distance;
+    this.#query = query;
+    this.#centerProduct = centerProduct;
+  }
+
+  /** `sum` is the product of the rounded query and a code with this `Rounding`. */
+  of(sum: number, scale: number, norm: number, error: number): number {
+    const query = this.#query;
+    const product = sum * scale * query.scale + error * scale * query.norm + query.error * query.scale * norm;
+    if (this.#distance === "DOT_PRODUCT") return -product - this.#centerProduct;
+    const squared = Math.max(0, norm * norm + query.norm * query.norm - 2 * product);
+    return this.#distance === "COSINE" ? squared / 2 : Math.sqrt(squared);
+  }
+}
+
+/** Whether a new center would halve the length, and so the error, of most of these centered vectors. */
+export function isOffCenter(sample: readonly Float32Array[]): boolean {
+  const median = medianOf(sample);
+  const improved = sample.filter((floats) => {
+    const rest = floats.map((float, i) => float - median[i]!);
+    return 4 * dot(rest, rest) < dot(floats, floats);
+  });
+  return 2 * improved.length > sample.length;
+}
+
+/** Returns the median of each dimension. Unlike the mean, it is not moved by one huge vector. */
+function medianOf(sample: readonly Float32Array[]): Float32Array {
+  const column = new Float32Array(sample.length);
+  return sample[0]!.map((_, dimension) => {
+    for (let i = 0; i < sample.length; i++) column[i] = sample[i]![dimension]!;
+    return column.sort()[sample.length >>> 1]!;
+  });
+}
