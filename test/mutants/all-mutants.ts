@@ -14,6 +14,7 @@ import { SYNCHRONOUS_INDEX_MUTANTS } from "./synchronous-index-mutants.js";
 import { TOPOLOGY_MUTANTS } from "./topology-mutants.js";
 import { TRANSACTION_MUTANTS } from "./transaction-mutants.js";
 import { TRANSFER_MUTANTS } from "./transfer-mutants.js";
+import { VECTOR_MUTANTS } from "./vector-mutants.js";
 
 export const KNOWN_SEEDS: Readonly<Record<string, number>> = knownSeeds;
 export const KNOWN_TESTS: Readonly<Record<string, string>> = knownTests;
@@ -32,4 +33,5 @@ export const ALL_MUTANTS: readonly Mutant[] = [
   ...CAPACITY_MUTANTS,
   ...BACKUP_MUTANTS,
   ...SPLIT_MUTANTS,
+  ...VECTOR_MUTANTS,
 ].map((mutant) => ({ ...mutant, seed: KNOWN_SEEDS[mutant.name], test: KNOWN_TESTS[mutant.name] }));

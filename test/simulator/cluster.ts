@@ -241,6 +241,8 @@ export class SimulatedCluster extends ProcessGroup<SimulatedNode, ClusterOptions
       expect: mayForm ? nodeCount : 0,
       requestTimeoutMs: node.settings.requestTimeoutMs,
       cacheBytes: options.cacheBytes ?? cacheBytesOf(this.world.seed),
+      // The smaller size holds only two groups of vectors.
+      vectorMemoryBytes: ((this.world.seed + number) % 4 === 0 ? 150 : 4_096) * 1_024,
       clockStepDelayMs: options.clockStepDelayMs ?? DEFAULTS.clockStepDelayMs,
       backgroundPercent: options.backgroundPercent ?? 100,
     };

@@ -71,6 +71,11 @@ const CASES: readonly (readonly [Simulation, seeds: number, work: Readonly<Recor
     { "upgrade: finished amid faults": 1 / 3, "upgrade: rollbacks": 1 / 3, "upgrade: refused starts": 1 / 3 },
   ],
   ["splits", 20, { "splits: seals amid faults": 1, "splits: cancels": 0, crashInSplit: 0 }],
+  [
+    "vectors",
+    8,
+    { "vectors: strong searches": 10, "vectors: final searches": 18, "splits: seals amid faults": 0 },
+  ],
   ["move", MOVE_FAULTS.length, { crashInMove: 0.9, "registers: ok": 20 }],
   ["bootstrap", 100, { "nodes that formed a cluster": 1 }],
 ];

@@ -21,6 +21,7 @@ import { splits } from "./workloads/splits.js";
 import { synchronous } from "./workloads/synchronous.js";
 import { transactions } from "./workloads/transactions.js";
 import { upgrade } from "./workloads/upgrade.js";
+import { vectors } from "./workloads/vectors/vectors.js";
 
 /** Workloads are checked in this order. */
 export const WORKLOADS = [
@@ -30,6 +31,7 @@ export const WORKLOADS = [
   registers,
   transactions,
   synchronous,
+  vectors,
   capacity,
   catalog,
   exportsAndImports,
@@ -82,11 +84,16 @@ const TABLE = {
     hazards: { ...WITHOUT_STORE, damagedDisk: 0.1 },
   }),
   upgrade: aimed("an upgrade is finished while nodes crash, go back to the old build and join", upgrade),
-  splits: simulation("partitions split under one to three other workloads", WORKLOADS, {
-    count: [1, 3],
-    always: splits,
-    hazards: { unsafeRecovery: 0.25 },
-  }),
+  splits: simulation(
+    "partitions split under one to three other workloads",
+    WORKLOADS.filter((one) => one !== vectors),
+    {
+      count: [1, 3],
+      always: splits,
+      hazards: { unsafeRecovery: 0.25 },
+    },
+  ),
+  vectors: aimed("vector searches against an exact search, while partitions split", splits, vectors),
   move: {
     summary: "every fault at every step of a move; consecutive seeds go through these cases",
     run: runMoveFault,
