@@ -66,6 +66,8 @@ export function toWire(input: object): Json {
 
 function memberToWire(wireName: string, value: unknown, path: string): unknown {
   if (wireName === "ExpressionAttributeNames") return value;
+  // The key of a tag is text, not an item.
+  if (wireName === "Key" && typeof value === "string") return value;
   if (ITEMS.has(wireName)) return itemsToWire(value, path);
   if (wireName === "Parameters") {
     return (value as readonly NativeValue[]).map((one, i) => marshalValue(one, `${path}[${i}]`));

@@ -21,6 +21,10 @@ describe("converting a client request to DynamoDB JSON", () => {
     });
   });
 
+  it("does not take the key of a tag for the key of an item", () => {
+    expect(toWire({ tags: [{ key: "team", value: "a" }] })).toEqual({ Tags: [{ Key: "team", Value: "a" }] });
+  });
+
   it("marshals the parameters of PartiQL statements", () => {
     const statement = {
       statement: "SELECT * FROM t WHERE a = ? AND b = ?",
