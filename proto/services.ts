@@ -106,6 +106,7 @@ export const databaseMethods = methodsOf("Database", [
   "DeleteItem",
   "Query",
   "Scan",
+  "SearchVectors",
   "BatchGetItem",
   "BatchWriteItem",
   "TransactGetItems",

@@ -28,7 +28,6 @@ describe("lists of operation names", () => {
     const untyped = [
       "DescribeEndpoints",
       "DescribeLimits",
-      "SearchVectors",
       ...ABSENT_FEATURE_OPERATIONS.map(({ name }) => name),
     ];
     expect([...Object.keys(databaseMethods), ...untyped].sort()).toEqual([...NAMES].sort());

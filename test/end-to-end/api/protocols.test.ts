@@ -35,6 +35,18 @@ const Item = {
 };
 const all = { ReturnConsumedCapacity: "INDEXES", ReturnItemCollectionMetrics: "SIZE" };
 
+const BOOKS = { TableName: `${T}.books` };
+const vector = [{ N: "0.6" }, { N: "0.8" }];
+const search = { ...BOOKS, IndexName: "Similar", SearchVector: vector.toReversed(), TopK: 1 };
+const similar = {
+  IndexName: "Similar",
+  VectorAttribute: { AttributeName: "vector" },
+  SearchSchema: [{ AttributeName: "sk", SearchSchemaElementType: "INLINE_FILTER" }],
+  Projection: { ProjectionType: "ALL" },
+  Dimensions: 2,
+  DistanceFunction: "DOT_PRODUCT",
+};
+
 const REQUESTS: readonly (readonly [operation: UnaryOperation, input: Json])[] = [
   ["DescribeTable", { TableName: T }],
   ["DescribeTable", { TableName: `${T}.not` }],
@@ -179,6 +191,23 @@ const REQUESTS: readonly (readonly [operation: UnaryOperation, input: Json])[] =
   ["DeleteResourcePolicy", { ResourceArn: TABLES + T }],
   ["CreateTable", tableRequest(T, "pk:S") as object as Json],
   ["CreateTable", { ...tableRequest(`${T}2`, "pk:S"), BillingMode: "PROVISIONED" }],
+  [
+    "CreateTable",
+    {
+      ...tableRequest(BOOKS.TableName, "pk:S sk:N"),
+      VectorIndexes: [similar],
+      Tags: [{ Key: "covey:indexes", Value: "synchronous" }],
+    },
+  ],
+  ["PutItem", { ...BOOKS, Item: { ...Key, vector: { L: vector } }, ...all }],
+  ["SearchVectors", { ...search, ProjectionExpression: "pk, vector", ReturnConsumedCapacity: "TOTAL" }],
+  [
+    "SearchVectors",
+    { ...search, SearchConditionExpression: "sk > :n", ExpressionAttributeValues: { ":n": Key.sk } },
+  ],
+  ["SearchVectors", { ...search, TopK: 0 }],
+  ["UpdateTable", { ...BOOKS, VectorIndexUpdates: [{ Create: similar }] }],
+  ["UpdateTable", { ...BOOKS, VectorIndexUpdates: [{ Delete: { IndexName: "missing" } }] }],
 ];
 
 describe("HTTP, unary gRPC and streaming gRPC", () => {
