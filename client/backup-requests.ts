@@ -6,6 +6,7 @@ import type {
   Index,
   KeySchemaElement,
   StreamSpecification,
+  VectorIndex,
 } from "./requests.js";
 
 export type BackupType = "USER" | "SYSTEM";
@@ -54,6 +55,7 @@ export interface BackupOutput {
     readonly sourceTableFeatureDetails?: Partial<DescribeTimeToLiveOutput> & {
       readonly localSecondaryIndexes?: readonly Index[];
       readonly globalSecondaryIndexes?: readonly GlobalIndex[];
+      readonly vectorIndexes?: readonly VectorIndex[];
       readonly streamDescription?: StreamSpecification;
     };
   };
@@ -105,6 +107,7 @@ interface RestoreInput {
   /** The indexes to keep. By default, the new table gets all. */
   readonly globalSecondaryIndexOverride?: readonly GlobalIndex[];
   readonly localSecondaryIndexOverride?: readonly Index[];
+  readonly vectorIndexOverride?: readonly VectorIndex[];
   readonly billingModeOverride?: CreateTableInput["billingMode"];
   readonly provisionedThroughputOverride?: CreateTableInput["provisionedThroughput"];
 }
@@ -190,6 +193,7 @@ export interface ImportTableInput {
     | "attributeDefinitions"
     | "keySchema"
     | "globalSecondaryIndexes"
+    | "vectorIndexes"
     | "billingMode"
     | "provisionedThroughput"
   >;

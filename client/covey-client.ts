@@ -321,6 +321,27 @@ export class CoveyClient {
   }
 
   /**
+   * Finds the items of a vector index that are nearest to a vector. There are no pages.
+   *
+   * @returns `{ searchResults }`: up to `topK` of `{ item, score }`, the best first.
+   * @throws TypeError if the vector has NaN or Infinity. CoveyError: ResourceNotFoundException, or ValidationException
+   *   for a wrong vector size, condition or index, and while the index is being built.
+   * @example
+   * const { searchResults } = await client.searchVectors({
+   *   tableName: "books",
+   *   indexName: "similar",
+   *   searchVector: Float32Array.of(0.6, 0.8, 0),
+   *   topK: 10,
+   * });
+   */
+  searchVectors(
+    input: requests.SearchVectorsInput,
+    options?: requests.CallOptions,
+  ): Promise<requests.SearchVectorsOutput> {
+    return this.#run("SearchVectors", input, options);
+  }
+
+  /**
    * Reads up to 100 items. Use `batchGetAll` to have keys split into batches and resent.
    *
    * @returns `{ responses, unprocessedKeys }`, both keyed by table name.
@@ -609,7 +630,7 @@ export class CoveyClient {
   }
 
   /**
-   * Waits until a global index is ACTIVE. Building an index on a large table can take longer than the default timeout.
+   * Waits until a global or vector index is ACTIVE. Building one on a large table can take longer than the default timeout.
    *
    * @returns `{ table }`, as from `describeTable`.
    * @throws WaiterTimeoutError, the errors of `describeTable` other than ResourceNotFoundException, or the reason of an

@@ -11,16 +11,19 @@ import {
   type Item,
   type MutableItem,
 } from "../core/items/attribute-value.js";
+import { floatText } from "../core/items/float.js";
 import { DecimalNumber } from "./decimal-number.js";
 
 export type NativeNumber = number | bigint | DecimalNumber;
 
+/** A `Float32Array` is stored as a list of numbers, and so it is returned as an array. */
 export type NativeValue =
   | string
   | NativeNumber
   | boolean
   | null
   | Uint8Array
+  | Float32Array
   | ReadonlySet<string>
   | ReadonlySet<NativeNumber>
   | ReadonlySet<Uint8Array>
@@ -58,6 +61,7 @@ export function marshalValue(value: NativeValue, path: string): AttributeValue {
 function marshalObject(value: NativeValue & (object | null), path: string): AttributeValue {
   if (value === null) return { NULL: true };
   if (value instanceof Uint8Array) return { B: base64(value) };
+  if (value instanceof Float32Array) return { L: marshalVector(value, path) };
   if (value instanceof DecimalNumber) return { N: value.text };
   if (Array.isArray(value)) {
     return { L: (value as NativeValue[]).map((element, i) => marshalValue(element, `${path}[${i}]`)) };
@@ -68,6 +72,19 @@ function marshalObject(value: NativeValue & (object | null), path: string): Attr
     throw new TypeError(`${path} is a ${value.constructor.name}, which cannot be stored`);
   }
   return { M: marshalItem(value as NativeItem, path) };
+}
+
+/** The elements of a `Float32Array` get only the digits that they need: 0.1, not 0.10000000149011612. */
+export function marshalVector(vector: unknown, path: string): AttributeValue[] {
+  if (!(vector instanceof Float32Array || Array.isArray(vector)))
+    throw new TypeError(`${path} must be a Float32Array or an array of numbers`);
+  const textOf = vector instanceof Float32Array ? floatText : String;
+  return Array.from<unknown, AttributeValue>(vector, (element, i) => {
+    if (typeof element === "number" && Number.isFinite(element)) return { N: textOf(element) };
+    if (typeof element === "bigint" || element instanceof DecimalNumber) return { N: String(element) };
+    const found = typeof element === "number" ? element : typeof element;
+    throw new TypeError(`${path}[${i}] is ${found}, but a vector can hold only finite numbers`);
+  });
 }
 
 function marshalSet(elements: readonly unknown[], path: string): AttributeValue {

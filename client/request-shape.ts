@@ -7,6 +7,7 @@ import type { Item } from "../core/items/attribute-value.js";
 import {
   marshalItem,
   marshalValue,
+  marshalVector,
   unmarshalItem,
   type NativeItem,
   type NativeValue,
@@ -38,6 +39,7 @@ const BY_NAME: ReadonlySet<string> = new Set([
   "ItemCollectionMetrics",
   "LocalSecondaryIndexes",
   "GlobalSecondaryIndexes",
+  "VectorIndexes",
 ]);
 
 /** Builds a PartiQL statement and its parameters from a tagged template. */
@@ -69,6 +71,7 @@ function memberToWire(wireName: string, value: unknown, path: string): unknown {
   // The key of a tag is text, not an item.
   if (wireName === "Key" && typeof value === "string") return value;
   if (ITEMS.has(wireName)) return itemsToWire(value, path);
+  if (wireName === "SearchVector") return marshalVector(value, path);
   if (wireName === "Parameters") {
     return (value as readonly NativeValue[]).map((one, i) => marshalValue(one, `${path}[${i}]`));
   }

@@ -2,7 +2,7 @@
  * The client's request and response types. Members are the camelCase equivalents of DynamoDB's. Items and keys are
  * plain JavaScript values; see `marshalling.ts`.
  */
-import type { NativeItem, NativeValue } from "./marshalling.js";
+import type { NativeItem, NativeNumber, NativeValue } from "./marshalling.js";
 
 /** An item in a response. */
 export type ReturnedItem = Record<string, NativeValue>;
@@ -70,7 +70,26 @@ interface IndexThroughput {
 /** A global secondary index. Its key has 1 to 4 partition attributes, followed by up to 4 sort attributes. */
 export interface GlobalIndex extends Index, IndexThroughput {}
 
-export interface GlobalIndexDescription extends GlobalIndex {
+/** An index for `searchVectors`. Only an on-demand table can have one. */
+export interface VectorIndex extends Omit<Index, "keySchema"> {
+  /** The attribute that holds the vector. It is not listed in `attributeDefinitions`. */
+  readonly vectorAttribute: { readonly attributeName: string };
+  /** From 1 to 4,096. */
+  readonly dimensions: number;
+  /** The best score is the highest for "DOT_PRODUCT", and otherwise the lowest. */
+  readonly distanceFunction: "COSINE" | "DOT_PRODUCT" | "EUCLIDEAN";
+  /** The attributes that a search's condition can name: at most one "HASH" and 18 others, all in `attributeDefinitions`. */
+  readonly searchSchema?: readonly {
+    readonly attributeName: string;
+    readonly searchSchemaElementType: "HASH" | "INLINE_FILTER";
+  }[];
+}
+
+export interface GlobalIndexDescription extends GlobalIndex, IndexState {}
+
+export interface VectorIndexDescription extends VectorIndex, IndexState {}
+
+interface IndexState {
   readonly indexStatus: "CREATING" | "ACTIVE" | "UPDATING" | "DELETING";
   /** Whether existing items are being added to the index. Present only while the index is being built. */
   readonly backfilling?: boolean;
@@ -93,6 +112,7 @@ export interface CreateTableInput {
   readonly keySchema: readonly KeySchemaElement[];
   readonly localSecondaryIndexes?: readonly Index[];
   readonly globalSecondaryIndexes?: readonly GlobalIndex[];
+  readonly vectorIndexes?: readonly VectorIndex[];
   readonly streamSpecification?: StreamSpecification;
   readonly deletionProtectionEnabled?: boolean;
   readonly tags?: readonly { readonly key: string; readonly value: string }[];
@@ -115,6 +135,10 @@ export interface UpdateTableInput {
     | { readonly update: { readonly indexName: string } & IndexThroughput }
     | { readonly delete: { readonly indexName: string } }
   )[];
+  readonly vectorIndexUpdates?: readonly (
+    | { readonly create: VectorIndex }
+    | { readonly delete: { readonly indexName: string } }
+  )[];
 }
 
 export interface TableInput {
@@ -131,6 +155,7 @@ export interface TableDescription {
   readonly keySchema?: readonly KeySchemaElement[];
   readonly localSecondaryIndexes?: readonly Index[];
   readonly globalSecondaryIndexes?: readonly GlobalIndexDescription[];
+  readonly vectorIndexes?: readonly VectorIndexDescription[];
   /** Absent unless a stream is enabled. */
   readonly streamSpecification?: StreamSpecification;
   readonly latestStreamArn?: string;
@@ -224,6 +249,8 @@ export interface UpdateItemInput extends Conditional {
 export interface ConsumedCapacity {
   readonly tableName?: string;
   readonly capacityUnits?: number;
+  /** Keyed by index name. Present only with `returnConsumedCapacity: "INDEXES"`. */
+  readonly vectorIndexes?: Readonly<Record<string, { readonly vectorWriteRequestBytes: number }>>;
 }
 
 interface Output {
@@ -282,6 +309,25 @@ export interface PageOutput<Item = ReturnedItem> extends Output {
   readonly scannedCount: number;
   /** Present if there may be more pages. */
   readonly lastEvaluatedKey?: ReturnedItem;
+}
+
+export interface SearchVectorsInput extends Expressions {
+  readonly tableName: string;
+  readonly indexName: string;
+  /** One number for each dimension of the index. */
+  readonly searchVector: Float32Array | readonly NativeNumber[];
+  /** How many items to return, from 1 to 100. */
+  readonly topK: number;
+  /** A condition on the search schema. It must select one value of the "HASH" attribute, if there is one. */
+  readonly searchConditionExpression?: string;
+  /** The vector is returned only if this names it. */
+  readonly projectionExpression?: string;
+}
+
+export interface SearchVectorsOutput {
+  /** The best comes first. `score` is the result of the index's distance function. */
+  readonly searchResults: readonly { readonly item: ReturnedItem; readonly score: number }[];
+  readonly consumedCapacity?: { readonly vectorSearchRequestBytes: number };
 }
 
 export interface KeysAndAttributes extends ExpressionNames {

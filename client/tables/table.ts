@@ -35,6 +35,7 @@ type Many<Element> = Iterable<Element> | AsyncIterable<Element>;
 /**
  * A table whose items have the type `Item` and whose keys have the type `Key`; see `CoveyClient.table`. A number is
  * returned as a `number` whenever that is exact, so declare an attribute that may be larger as `number | bigint`.
+ * A `Float32Array` is returned as an array, so declare a vector as `Float32Array | number[]`.
  */
 export class Table<Item, Key = Partial<Item>> extends TableReader<Item> {
   readonly tableName: string;

@@ -36,9 +36,9 @@ export function tableStatus(tableName: string, ...statuses: Wanted["statuses"]):
 export function indexActive(tableName: string, indexName: string): Wanted {
   return {
     tableName,
-    subject: `global index ${indexName} of table ${tableName}`,
-    statusOf: (table) =>
-      table.globalSecondaryIndexes?.find((one) => one.indexName === indexName)?.indexStatus,
+    subject: `global or vector index ${indexName} of table ${tableName}`,
+    statusOf: ({ globalSecondaryIndexes = [], vectorIndexes = [] }) =>
+      [...globalSecondaryIndexes, ...vectorIndexes].find((one) => one.indexName === indexName)?.indexStatus,
     statuses: ["ACTIVE"],
   };
 }

@@ -104,3 +104,26 @@ describe("a response converted to the client's format", () => {
     ).toEqual({ responses: [{ item: { id: 1 } }, {}], table: { creationDateTime: new Date(1500) } });
   });
 });
+
+describe("a vector in a client request", () => {
+  const L = [{ N: "0.1" }, { N: "0" }, { N: "-2" }];
+
+  it("becomes a list of short numbers, also if it is a view of a larger array", () => {
+    const vector = Float32Array.of(9, 0.1, -0, -2).subarray(1);
+    expect(toWire({ item: { vector }, searchVector: vector })).toEqual({
+      Item: { vector: { L } },
+      SearchVector: L,
+    });
+    expect(toWire({ searchVector: [0.1, 0, -2n] })).toEqual({ SearchVector: L });
+  });
+
+  it.each([
+    [{ item: { v: Float32Array.of(1, NaN) } }, "item.v[1] is NaN, but a vector can hold only finite numbers"],
+    [{ searchVector: Float32Array.of(1e39) }, "searchVector[0] is Infinity"],
+    [{ searchVector: [1, -Infinity] }, "searchVector[1] is -Infinity"],
+    [{ searchVector: [[1]] }, "searchVector[0] is object"],
+    [{ searchVector: "beans" }, "searchVector must be a Float32Array or an array of numbers"],
+  ])("is refused in %o", (request, message) => {
+    expect(() => toWire(request)).toThrow(message);
+  });
+});

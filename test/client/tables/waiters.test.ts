@@ -30,17 +30,20 @@ describe("a waiter", () => {
     expect(cluster.requests("DescribeTable")).toHaveLength(2);
   });
 
-  it("waits until the named index is ACTIVE", async () => {
-    const table = (IndexStatus: string) => ({
-      GlobalSecondaryIndexes: [
-        { IndexName: "old", IndexStatus: "ACTIVE" },
-        { IndexName: "new", IndexStatus },
-      ],
-    });
-    describeAs({}, table("CREATING"), table("ACTIVE"));
-    await cluster.client.waitUntilIndexActive({ tableName, indexName: "new" });
-    expect(cluster.requests("DescribeTable")).toHaveLength(3);
-  });
+  it.each(["GlobalSecondaryIndexes", "VectorIndexes"])(
+    "waits until the named one of the %s is ACTIVE",
+    async (kind) => {
+      const table = (IndexStatus: string) => ({
+        [kind]: [
+          { IndexName: "old", IndexStatus: "ACTIVE" },
+          { IndexName: "new", IndexStatus },
+        ],
+      });
+      describeAs({}, table("CREATING"), table("ACTIVE"));
+      await cluster.client.waitUntilIndexActive({ tableName, indexName: "new" });
+      expect(cluster.requests("DescribeTable")).toHaveLength(3);
+    },
+  );
 
   it("times out with the last state that it saw", async () => {
     const clock = new ManualClock();
@@ -50,7 +53,7 @@ describe("a waiter", () => {
     await new Promise(setImmediate);
     clock.advance(60_000);
     await expect(waiting).rejects.toMatchObject({
-      message: "waited 60000 ms for global index typo of table chat: it does not exist",
+      message: "waited 60000 ms for global or vector index typo of table chat: it does not exist",
       table,
     });
   });
