@@ -7,6 +7,7 @@ import type { DataOptions } from "../data/context.js";
 import { printRow, printRows } from "../data/output.js";
 import { confirmOrStop, describeTable, type Session } from "../data/session.js";
 import { Job, type JobOptions } from "../data/transfer/job.js";
+import { formatVectorIndex } from "../data/vector-index.js";
 import { counted, formatBytes } from "../format.js";
 
 const POLL_MS = { first: 50, max: 1_000 };
@@ -154,6 +155,10 @@ export async function describe(
     ...(features?.LocalSecondaryIndexes ?? []).map((one) => [
       `local index ${one.IndexName}`,
       keyOf(one.KeySchema),
+    ]),
+    ...(features?.VectorIndexes ?? []).map((one) => [
+      `vector index ${one.IndexName}`,
+      formatVectorIndex(one),
     ]),
   ];
   await printRows(session, [properties.map(([property, value]) => ({ property, value }))], { output });

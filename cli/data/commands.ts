@@ -4,7 +4,7 @@ import { durationOption } from "../duration.js";
 import type { DataContext, DataOptions } from "./context.js";
 import { add, collect, outputOption, wholeNumber, yesOption } from "./flags.js";
 import type * as handlers from "./handlers.js";
-import type { ReadOptions } from "./items.js";
+import type { ReadOptions, SearchOptions } from "./items.js";
 import { addMigrateCommand } from "./migrate/definition.js";
 import type { SampleOptions } from "./sample.js";
 import type { Session } from "./session.js";
@@ -17,6 +17,11 @@ import type { TailOptions } from "./transfer/tail.js";
 const STREAM_VIEWS = ["keys-only", "new-image", "old-image", "new-and-old-images"];
 const LIMIT_MAX = 999_999_999;
 const KEY = "partition key, then the sort key if the table has one; binary values in base64";
+const VECTOR_INDEX = `
+A vector index is NAME=ATTRIBUTE:DIMENSIONS. These may follow, after commas:
+  distance=FUNCTION  cosine (the default), euclidean or dot-product
+  hash=NAME:TYPE     every search selects one value of this attribute
+  filter=NAME:TYPE   a search can filter by this attribute; repeatable`;
 
 type Run = (
   options: DataOptions,
@@ -40,6 +45,7 @@ export function addDataCommands(
     .description("list, create, describe, update, empty and delete tables");
   addTableCommands(table, run);
   addItemCommands(program, run);
+  addSearchCommand(program, run);
   addTransferCommands(program, run);
   addMigrateCommand(program, context, report);
   addSqlCommand(program, run);
@@ -60,13 +66,16 @@ function addTableCommands(table: Command, run: Run): void {
   add(table, "create <table>", "create a table and wait until it is active", [
     "covey table create chat --key chat_id:S,message_id:N --index by_user=user_id:S,message_id:N",
     "covey table create sessions --key id:S --ttl expires_at --stream new-image",
+    "covey table create books --key id:S --vector-index similar=embedding:3,filter=year:N",
   ])
+    .addHelpText("after", VECTOR_INDEX)
     .requiredOption(
       "--key <name:type,...>",
       "partition key and optional sort key, of type S, N or B (required)",
     )
     .option("--index <name=key>", "a global index with all attributes; repeatable", collect)
     .option("--local-index <name=key>", "a local index with all attributes; repeatable", collect)
+    .option("--vector-index <definition>", "a vector index with all attributes; repeatable", collect)
     .addOption(new Option("--stream <view>", "record changes in a stream").choices(STREAM_VIEWS))
     .option("--ttl <attribute>", "delete items when this time, in seconds since 1970, has passed")
     .option("--deletion-protection", "refuse to delete the table")
@@ -86,8 +95,10 @@ function addTableCommands(table: Command, run: Run): void {
     "covey table update sessions --add-index by_user=user_id:S",
     "covey table update sessions --remove-index by_user --stream off --no-ttl --yes",
   ])
+    .addHelpText("after", VECTOR_INDEX)
     .option("--add-index <name=key>", "add a global index and wait for its backfill; repeatable", collect)
-    .option("--remove-index <name>", "remove a global index; repeatable", collect)
+    .option("--add-vector-index <definition>", "the same for a vector index; repeatable", collect)
+    .option("--remove-index <name>", "remove a global or vector index; repeatable", collect)
     .addOption(new Option("--stream <view>", "start or end the stream").choices([...STREAM_VIEWS, "off"]))
     .option("--ttl <attribute>", "delete items when this time, in seconds since 1970, has passed")
     .option("--no-ttl", "stop deleting expired items")
@@ -112,6 +123,7 @@ function addItemCommands(program: Command, run: Run): void {
   add(program, "put <table> [item]", "write an item, replacing any with the same key", [
     `covey put chat '{"chat_id": "garden", "message_id": 7, "user_id": "ada", "text": "hello"}'`,
     `covey put chat --dynamodb-json '{"chat_id": {"S": "garden"}, "message_id": {"N": "8"}, "tags": {"SS": ["new"]}}'`,
+    `covey put books '{"id": "dune", "year": 1965, "embedding": [0.6, 0.8, 0]}'`,
   ])
     .addHelpText("after", "\nWithout an item argument, the item is read from standard input.")
     .addOption(typedOption())
@@ -158,6 +170,23 @@ function addItemCommands(program: Command, run: Run): void {
     .addOption(yesOption())
     .action((name: string, key: string[], options: DataOptions) =>
       run(options, ({ items }, session) => items.remove(session, name, key, options)),
+    );
+}
+
+function addSearchCommand(program: Command, run: Run): void {
+  reading(
+    add(program, "search <table>", "print the items nearest to an item or a vector", [
+      "covey search books dune --top-k 5",
+      "covey search books --vector '[1, 0, 0]' --where 'year < 2000'",
+    ]),
+  )
+    .argument("[key...]", KEY)
+    .option("--vector <numbers>", "search near this vector instead of an item; - reads standard input")
+    .option("--index <name>", "the vector index; needed if the table has several")
+    .option("--where <condition>", "on hash and filter attributes, such as: shelf = 'new' AND year > 2000")
+    .option("--top-k <items>", "how many items to print", wholeNumber(100), 10)
+    .action((name: string, key: string[], options: SearchOptions) =>
+      run(options, ({ items }, session) => items.search(session, name, key, options)),
     );
 }
 

@@ -1,9 +1,10 @@
-/** `covey get`, `put`, `delete`, `query` and `scan`. */
+/** `covey get`, `put`, `delete`, `query`, `scan` and `search`. */
 import { buffer } from "node:stream/consumers";
 import { isUtf8 } from "node:buffer";
 import type { Input, Item, Output, TableDescription } from "../dynamodb/api.js";
 import { checkKey, keyCondition, keySchemaOf, parseKey } from "../dynamodb/keys.js";
 import { parseItem, rowOf, type Row } from "../dynamodb/values.js";
+import { findNeighbors, formatScore } from "../dynamodb/vectors.js";
 import { CommandError } from "../command-context.js";
 import type { DataOptions } from "./context.js";
 import { printRow, printRows } from "./output.js";
@@ -18,6 +19,15 @@ export interface ReadOptions extends DataOptions {
   readonly consistent?: true;
   readonly attributes?: readonly string[];
 }
+
+export interface SearchOptions extends DataOptions, Pick<ReadOptions, "index" | "attributes"> {
+  readonly vector?: string;
+  readonly where?: string;
+  readonly topK: number;
+}
+
+/** The parentheses keep it apart from an attribute named score. */
+const SCORE_COLUMN = "(score)";
 
 type Page = Pick<Input<"Scan">, "ExclusiveStartKey" | "Limit">;
 
@@ -45,7 +55,7 @@ export async function put(
   json: string | undefined,
   options: DataOptions,
 ): Promise<void> {
-  const item = parseItem(json ?? (await readInput(session)), options.dynamodbJson === true);
+  const item = parseItem(json ?? (await readInput(session, "item")), options.dynamodbJson === true);
   checkKey(keySchemaOf(await describeTable(session, name)), item);
   await session.api.call("PutItem", { TableName: name, Item: item });
 }
@@ -90,6 +100,28 @@ export async function scan(session: Session, name: string, options: ReadOptions)
   await printItems(session, table, options, (page) =>
     session.api.call("Scan", { ...readParameters(name, options), ...page }),
   );
+}
+
+export async function search(
+  session: Session,
+  name: string,
+  key: string[],
+  options: SearchOptions,
+): Promise<void> {
+  if ((key.length === 0) === (options.vector === undefined))
+    throw new CommandError("give either the key of an item or --vector");
+  const vector = options.vector === "-" ? await readInput(session, "vector") : options.vector;
+  const table = await describeTable(session, name);
+  const near = vector === undefined ? { key } : { vector };
+  const neighbors = await findNeighbors(session.api, table, { ...options, near });
+  const output = options.output ?? (session.stdout().isTTY && !options.dynamodbJson ? "table" : "jsonl");
+  const rows = neighbors.map(({ score, item }) => {
+    const row = rowOf(item, options.dynamodbJson === true);
+    if (output.startsWith("json")) return { score, item: row };
+    return { ...row, [SCORE_COLUMN]: output === "table" ? formatScore(score) : score };
+  });
+  const columns = new Set([SCORE_COLUMN, ...columnsOf(table, {}), ...(options.attributes ?? [])]);
+  await printRows(session, [rows], { output, columns: [...columns] });
 }
 
 /** Yields the pages of a query or scan, up to `limit` items in total. */
@@ -139,10 +171,10 @@ function columnsOf(table: TableDescription, { index, attributes }: ReadOptions):
   return attributes ?? [...new Set(keys.map(({ name }) => name))];
 }
 
-async function readInput(session: Session): Promise<string> {
-  if (session.stdin().isTTY) throw new CommandError("give the item as an argument or on standard input");
+async function readInput(session: Session, what: string): Promise<string> {
+  if (session.stdin().isTTY) throw new CommandError(`give the ${what} as an argument or on standard input`);
   const bytes = await buffer(session.stdin());
-  if (!isUtf8(bytes)) throw new CommandError("the item is not valid UTF-8");
+  if (!isUtf8(bytes)) throw new CommandError(`the ${what} is not valid UTF-8`);
   return bytes.toString();
 }
 

@@ -3,6 +3,7 @@ import type { TableDescription } from "../dynamodb/api.js";
 import { formatKeySchema, keySchemaOf, parseKeyAttributes } from "../dynamodb/keys.js";
 import {
   addIndexChange,
+  addVectorIndexChange,
   createTable,
   deleteTable,
   emptyTable,
@@ -21,6 +22,7 @@ import { counted, formatBytes } from "../format.js";
 import type { DataOptions } from "./context.js";
 import { printRow, printRows } from "./output.js";
 import { confirmOrStop, describeTable, explain, type Session } from "./session.js";
+import { formatVectorIndex, parseVectorIndex } from "./vector-index.js";
 
 export interface TableOptions extends DataOptions {
   /** How long to wait for each change to complete, in milliseconds. */
@@ -28,7 +30,9 @@ export interface TableOptions extends DataOptions {
   readonly key?: string;
   readonly index?: readonly string[];
   readonly localIndex?: readonly string[];
+  readonly vectorIndex?: readonly string[];
   readonly addIndex?: readonly string[];
+  readonly addVectorIndex?: readonly string[];
   readonly removeIndex?: readonly string[];
   /** Such as "new-image", or "off". */
   readonly stream?: string;
@@ -48,6 +52,7 @@ export async function create(session: Session, name: string, options: TableOptio
     key: parseKeyAttributes(options.key!),
     globalIndexes: options.index?.map(parseIndex),
     localIndexes: options.localIndex?.map(parseIndex),
+    vectorIndexes: options.vectorIndex?.map(parseVectorIndex),
     stream: streamView(options.stream),
     ttl: options.ttl || undefined,
     deletionProtection: options.deletionProtection,
@@ -75,6 +80,11 @@ export async function describe(session: Session, name: string, options: DataOpti
       `local index ${IndexName}`,
       keyOf(IndexName),
     ]),
+    // The status comes first, because a long value is cut.
+    ...(table.VectorIndexes ?? []).map((index) => [
+      `vector index ${index.IndexName} (${index.IndexStatus})`,
+      formatVectorIndex(index, table.AttributeDefinitions),
+    ]),
     ["items (estimate)", table.ItemCount ?? 0],
     ["size (estimate)", formatBytes(table.TableSizeBytes ?? 0)],
     ["stream", table.StreamSpecification?.StreamEnabled ? table.StreamSpecification.StreamViewType : "off"],
@@ -89,11 +99,13 @@ export async function update(session: Session, name: string, options: TableOptio
   const { removeIndex = [], stream, ttl, deletionProtection } = options;
   const added = options.addIndex?.map(parseIndex) ?? [];
   const table = await describeTable(session, name);
-  for (const index of removeIndex) keySchemaOf(table, index);
 
   const changes: [done: string, input: TableChange][] = [];
-  for (const index of removeIndex) changes.push([`removed index "${index}"`, removeIndexChange(index)]);
+  for (const index of removeIndex)
+    changes.push([`removed index "${index}"`, removeIndexChange(table, index)]);
   for (const index of added) changes.push([`added index "${index.name}"`, addIndexChange(table, index)]);
+  for (const index of options.addVectorIndex?.map(parseVectorIndex) ?? [])
+    changes.push([`added vector index "${index.name}"`, addVectorIndexChange(index)]);
   if (stream !== undefined) changes.push([`set the stream to ${stream}`, streamChange(streamView(stream))]);
   if (deletionProtection !== undefined)
     changes.push([

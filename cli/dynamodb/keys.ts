@@ -27,7 +27,12 @@ export function keySchemaOf(table: TableDescription, indexName?: string): KeySch
   const indexes = [...(table.GlobalSecondaryIndexes ?? []), ...(table.LocalSecondaryIndexes ?? [])];
   const source = indexName === undefined ? table : indexes.find(({ IndexName }) => IndexName === indexName);
   if (source === undefined) {
-    const names = indexes.map(({ IndexName }) => IndexName).join(", ") || "none";
+    const { VectorIndexes = [] } = table;
+    if (VectorIndexes.some(({ IndexName }) => IndexName === indexName))
+      throw new InputError(
+        `"${indexName}" is a vector index, which can be searched, but not queried or scanned`,
+      );
+    const names = [...indexes, ...VectorIndexes].map(({ IndexName }) => IndexName).join(", ") || "none";
     throw new InputError(`table "${table.TableName}" has no index "${indexName}"; it has ${names}`);
   }
   const types = new Map(table.AttributeDefinitions!.map((one) => [one.AttributeName, one.AttributeType!]));

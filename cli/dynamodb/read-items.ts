@@ -18,7 +18,7 @@ const UTF8 = new TextDecoder("utf-8", { fatal: true });
 export interface ReadOptions {
   /** By default, each line is plain JSON or DynamoDB JSON, whichever its partition key is written in. */
   readonly format?: FileFormat | undefined;
-  /** For CSV. The keys of the table and its indexes have their own types, and any other column is a string. */
+  /** For CSV. Keys and indexed vectors get their types from the table, and any other column is a string. */
   readonly types?: ReadonlyMap<string, ColumnType> | undefined;
   /** Skips the records that end on or before this line. */
   readonly afterLine?: number | undefined;
@@ -42,9 +42,10 @@ export class ItemReader {
   constructor(table: TableDescription, options: ReadOptions = {}) {
     this.#options = options;
     this.#schema = keySchemaOf(table);
-    this.#keyTypes = new Map(
-      table.AttributeDefinitions!.map((one) => [one.AttributeName!, one.AttributeType!]),
-    );
+    this.#keyTypes = new Map<string, ColumnType>([
+      ...table.AttributeDefinitions!.map((one) => [one.AttributeName!, one.AttributeType!] as const),
+      ...(table.VectorIndexes ?? []).map((one) => [one.VectorAttribute!.AttributeName!, "JSON"] as const),
+    ]);
     this.#splitter = new RecordSplitter(options.format === "csv" ? "," : undefined);
   }
 

@@ -13,6 +13,7 @@ import { BatchWriter } from "./batch-write.js";
 import { keySchemaOf, type KeyAttribute } from "./keys.js";
 import { sleep } from "./sleep.js";
 import { InputError } from "./values.js";
+import type { VectorIndex } from "./vectors.js";
 
 export const STREAM_VIEWS = ["KEYS_ONLY", "NEW_IMAGE", "OLD_IMAGE", "NEW_AND_OLD_IMAGES"] as const;
 export type StreamView = (typeof STREAM_VIEWS)[number];
@@ -25,9 +26,19 @@ export interface IndexDefinition {
   readonly key: readonly KeyAttribute[];
 }
 
+/** A vector index with all attributes. */
+export interface VectorIndexDefinition {
+  readonly name: string;
+  readonly attribute: string;
+  readonly dimensions: number;
+  readonly distance: VectorIndex["DistanceFunction"];
+  readonly schema: readonly (KeyAttribute & { readonly role: "HASH" | "INLINE_FILTER" })[];
+}
+
 export interface TableDefinition extends IndexDefinition {
   readonly globalIndexes?: readonly IndexDefinition[] | undefined;
   readonly localIndexes?: readonly IndexDefinition[] | undefined;
+  readonly vectorIndexes?: readonly VectorIndexDefinition[] | undefined;
   readonly stream?: StreamView | undefined;
   /** The attribute with the expiry time. CreateTable does not take it; `setTtl` does. */
   readonly ttl?: string | undefined;
@@ -76,14 +87,16 @@ export async function tagsOf(api: DynamoApi, ResourceArn: string, signal?: Abort
 
 /** Throws InputError if two keys give an attribute different types. */
 export function createTableInput(table: TableDefinition): Input<"CreateTable"> {
-  const { globalIndexes = [], localIndexes = [] } = table;
+  const { globalIndexes = [], localIndexes = [], vectorIndexes = [] } = table;
+  const keys = [table, ...globalIndexes, ...localIndexes].flatMap(({ key }) => key);
   return {
     TableName: table.name,
     BillingMode: "PAY_PER_REQUEST",
     KeySchema: keyElements(table.key),
-    AttributeDefinitions: definitions([table, ...globalIndexes, ...localIndexes].flatMap(({ key }) => key)),
+    AttributeDefinitions: definitions([...keys, ...vectorIndexes.flatMap(({ schema }) => schema)]),
     GlobalSecondaryIndexes: globalIndexes.length > 0 ? globalIndexes.map(indexInput) : undefined,
     LocalSecondaryIndexes: localIndexes.length > 0 ? localIndexes.map(indexInput) : undefined,
+    VectorIndexes: vectorIndexes.length > 0 ? vectorIndexes.map(vectorIndexInput) : undefined,
     DeletionProtectionEnabled: table.deletionProtection,
     ...(table.stream !== undefined && streamChange(table.stream)),
   };
@@ -108,8 +121,21 @@ export function addIndexChange(table: TableDescription, index: IndexDefinition):
   };
 }
 
-export function removeIndexChange(IndexName: string): TableChange {
-  return { GlobalSecondaryIndexUpdates: [{ Delete: { IndexName } }] };
+/** Throws InputError. */
+export function addVectorIndexChange(index: VectorIndexDefinition): TableChange {
+  return {
+    AttributeDefinitions: index.schema.length > 0 ? definitions(index.schema) : undefined,
+    VectorIndexUpdates: [{ Create: vectorIndexInput(index) }],
+  };
+}
+
+/** Removes a global or vector index. Throws InputError if the table has no index of this name. */
+export function removeIndexChange(table: TableDescription, IndexName: string): TableChange {
+  const updates = [{ Delete: { IndexName } }];
+  if (table.VectorIndexes?.some((index) => index.IndexName === IndexName))
+    return { VectorIndexUpdates: updates };
+  keySchemaOf(table, IndexName);
+  return { GlobalSecondaryIndexUpdates: updates };
 }
 
 /** Starts the stream, or ends it if there is no `view`. */
@@ -205,9 +231,14 @@ export function untilActive(api: DynamoApi, TableName: string, waiting: Waiting)
 }
 
 /** Whether the table and all its indexes are active. */
-export function isSettled({ TableStatus, GlobalSecondaryIndexes = [] }: TableDescription): boolean {
+export function isSettled({
+  TableStatus,
+  GlobalSecondaryIndexes = [],
+  VectorIndexes = [],
+}: TableDescription): boolean {
   return (
-    TableStatus === "ACTIVE" && GlobalSecondaryIndexes.every(({ IndexStatus }) => IndexStatus === "ACTIVE")
+    TableStatus === "ACTIVE" &&
+    [...GlobalSecondaryIndexes, ...VectorIndexes].every(({ IndexStatus }) => IndexStatus === "ACTIVE")
   );
 }
 
@@ -228,6 +259,18 @@ export async function until(
 
 function indexInput({ name, key }: IndexDefinition) {
   return { IndexName: name, KeySchema: keyElements(key), Projection: { ProjectionType: "ALL" as const } };
+}
+
+function vectorIndexInput({ name, attribute, dimensions, distance, schema }: VectorIndexDefinition) {
+  const elements = schema.map((one) => ({ AttributeName: one.name, SearchSchemaElementType: one.role }));
+  return {
+    IndexName: name,
+    VectorAttribute: { AttributeName: attribute },
+    Dimensions: dimensions,
+    DistanceFunction: distance,
+    SearchSchema: elements.length > 0 ? elements : undefined,
+    Projection: { ProjectionType: "ALL" as const },
+  };
 }
 
 function keyElements(key: readonly KeyAttribute[]): NonNullable<TableDescription["KeySchema"]> {

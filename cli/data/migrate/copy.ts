@@ -5,7 +5,7 @@ import type { Entry } from "../../dynamodb/batch-write.js";
 import { tagsOf, until, untilActive } from "../../dynamodb/tables.js";
 import { counted } from "../../format.js";
 import { scanPages, type Position } from "../transfer/parallel-scan.js";
-import { definitionsFor, type Index } from "./indexes.js";
+import { definitionsFor, vectorDefinitionOf, type Index } from "./indexes.js";
 import { entryOf, type ProgressTable, type State } from "./progress-table.js";
 import { FinalError, idOf, tableOf, waiting, type Run } from "./run.js";
 
@@ -57,6 +57,7 @@ function definitionOf(
     AttributeDefinitions: source.AttributeDefinitions,
     GlobalSecondaryIndexes: indexesOf(source.GlobalSecondaryIndexes),
     LocalSecondaryIndexes: indexesOf(source.LocalSecondaryIndexes),
+    VectorIndexes: source.VectorIndexes?.length ? source.VectorIndexes.map(vectorDefinitionOf) : undefined,
   };
 }
 
@@ -172,9 +173,9 @@ async function importItems(
         S3BucketSource: { S3Bucket: progress.state.bucket, S3KeyPrefix },
         InputFormat: "DYNAMODB_JSON",
         InputCompressionType: "GZIP",
-        // An import would reject the items that do not fit a global index, so these are built afterwards.
+        // An import would reject the items that do not fit a global or vector index, so these are built afterwards.
         TableCreationParameters: {
-          ...definitionOf(run, { ...source, GlobalSecondaryIndexes: [] }),
+          ...definitionOf(run, { ...source, GlobalSecondaryIndexes: [], VectorIndexes: [] }),
           KeySchema: source.KeySchema,
           AttributeDefinitions: definitionsFor(source, [source]),
         },

@@ -1,10 +1,11 @@
 /**
- * Gives the target the source's global indexes. An item that is older than an index may have an attribute that does not fit
- * the index's key, and then has no row in it. No such item can be written while the index exists. So the target does
+ * Gives the target the source's global and vector indexes. An item that is older than an index may have an attribute that
+ * does not fit it, and then has no row in it. No such item can be written while the index exists. So the target does
  * without that index until it has caught up, and then builds it, as the source once did.
  */
 import type { Item, TableDescription } from "../../dynamodb/api.js";
 import { removeIndexChange, untilActive } from "../../dynamodb/tables.js";
+import { vectorIn, type VectorIndex } from "../../dynamodb/vectors.js";
 import { tableOf, waiting, type Run } from "./run.js";
 
 /** The limit of a sort key. A longer value may not fit. */
@@ -15,56 +16,81 @@ export type Index = Pick<
   "IndexName" | "KeySchema" | "Projection"
 >;
 
-/** Returns the types of the attributes in these keys. A request must define exactly those that it uses. */
+/** A global or vector index. */
+type AnyIndex = Index & VectorIndex;
+
+/** Returns the types of the attributes in these keys and search schemas. A request must define exactly those that it uses. */
 export function definitionsFor(
   { AttributeDefinitions = [] }: TableDescription,
-  keyed: readonly Pick<Index, "KeySchema">[],
+  keyed: readonly Pick<AnyIndex, "KeySchema" | "SearchSchema">[],
 ) {
-  const names = keyed.flatMap(({ KeySchema = [] }) => KeySchema.map(({ AttributeName }) => AttributeName));
-  return AttributeDefinitions.filter(({ AttributeName }) => names.includes(AttributeName));
+  const used = keyed.flatMap(({ KeySchema = [], SearchSchema = [] }) => [...KeySchema, ...SearchSchema]);
+  return AttributeDefinitions.filter(({ AttributeName }) =>
+    used.some((one) => one.AttributeName === AttributeName),
+  );
 }
 
-/** Builds the global indexes that the target lacks, one after another. */
+export function vectorDefinitionOf(index: VectorIndex) {
+  const { IndexName, VectorAttribute, Dimensions, DistanceFunction, Projection } = index;
+  const SearchSchema = index.SearchSchema?.length ? index.SearchSchema : undefined;
+  return { IndexName, VectorAttribute, Dimensions, DistanceFunction, Projection, SearchSchema };
+}
+
+/** Builds the indexes that the target lacks, one after another. */
 export async function addMissingIndexes(run: Run, source: TableDescription): Promise<void> {
   const { target, job } = run;
-  for (const { IndexName, KeySchema, Projection, IndexStatus } of source.GlobalSecondaryIndexes ?? []) {
-    if (IndexStatus === "DELETING" || (await indexesOf(run)).some((index) => index.IndexName === IndexName))
-      continue;
+  for (const index of indexesOf(source)) {
+    const { IndexName, KeySchema, Projection, IndexStatus } = index;
+    if (IndexStatus === "DELETING") continue;
+    if (indexesOf(await settledTarget(run)).some((one) => one.IndexName === IndexName)) continue;
     job.begin(`building the index ${IndexName} in the target`);
+    const definitions = definitionsFor(source, [index]);
     const change = {
-      AttributeDefinitions: definitionsFor(source, [{ KeySchema }]),
-      GlobalSecondaryIndexUpdates: [{ Create: { IndexName, KeySchema, Projection } }],
+      AttributeDefinitions: definitions.length > 0 ? definitions : undefined,
+      ...(index.VectorAttribute
+        ? { VectorIndexUpdates: [{ Create: vectorDefinitionOf(index) }] }
+        : { GlobalSecondaryIndexUpdates: [{ Create: { IndexName, KeySchema, Projection } }] }),
     };
     await target.api.call("UpdateTable", { TableName: target.table, ...change }, job.signal);
     await untilActive(target.api, target.table, waiting(run));
   }
 }
 
-/** Deletes the target's global indexes whose keys the item may not fit. */
+/** Deletes the target's indexes that the item may not fit. */
 export async function removeIndexesFor(run: Run, source: TableDescription, item: Item): Promise<void> {
   const { target, job } = run;
-  for (const index of await indexesOf(run)) {
-    const misfit = definitionsFor(source, [index]).find(({ AttributeName, AttributeType }) => {
-      if (!Object.hasOwn(item, AttributeName!)) return false;
-      const value = item[AttributeName!]![AttributeType!];
-      return value === undefined || value === "" || Buffer.byteLength(value) > KEY_BYTES_MAX;
-    });
+  const table = await settledTarget(run);
+  for (const index of indexesOf(table)) {
+    const misfit = misfitOf(source, index, item);
     if (misfit === undefined) continue;
-    job.note(
-      `an item's ${misfit.AttributeName} does not fit the index ${index.IndexName}, which will be built later`,
-    );
+    job.note(`an item's ${misfit} does not fit the index ${index.IndexName}, which will be built later`);
     await target.api.call(
       "UpdateTable",
-      { TableName: target.table, ...removeIndexChange(index.IndexName!) },
+      { TableName: target.table, ...removeIndexChange(table, index.IndexName!) },
       job.signal,
     );
     await untilActive(target.api, target.table, waiting(run));
   }
 }
 
+/** Returns the name of an attribute for which the index may refuse the item. */
+function misfitOf(source: TableDescription, index: AnyIndex, item: Item): string | undefined {
+  const vector = index.VectorAttribute?.AttributeName;
+  if (vector !== undefined && Object.hasOwn(item, vector) && !vectorIn(item, index)) return vector;
+  return definitionsFor(source, [index]).find(({ AttributeName, AttributeType }) => {
+    if (!Object.hasOwn(item, AttributeName!)) return false;
+    const value = item[AttributeName!]![AttributeType!];
+    return value === undefined || value === "" || Buffer.byteLength(value) > KEY_BYTES_MAX;
+  })?.AttributeName;
+}
+
+function indexesOf({ GlobalSecondaryIndexes = [], VectorIndexes = [] }: TableDescription): AnyIndex[] {
+  return [...GlobalSecondaryIndexes, ...VectorIndexes];
+}
+
 /** Waits for changes that an interrupted run has begun. */
-async function indexesOf(run: Run): Promise<readonly Index[]> {
+async function settledTarget(run: Run): Promise<TableDescription> {
   const { target, job } = run;
   await untilActive(target.api, target.table, waiting(run));
-  return (await tableOf(target, job.signal))!.GlobalSecondaryIndexes ?? [];
+  return (await tableOf(target, job.signal))!;
 }

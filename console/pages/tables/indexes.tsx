@@ -94,7 +94,7 @@ export function Indexes({ table }: { readonly table: TableDescription }) {
           action="Delete index"
           isDestructive
           typeToConfirm={doomed}
-          onConfirm={() => update(removeIndexChange(doomed))}
+          onConfirm={() => update(removeIndexChange(table, doomed))}
           onClose={() => setDoomed(undefined)}
         >
           <Text>Queries on this index will fail. The table keeps its items.</Text>

@@ -123,3 +123,10 @@ it("a CSV export escapes spreadsheet formulas only when asked, and fails rather 
   expect(csv({ format: "csv", columns: ["id", "@a"], escapeFormulas: true })).toBe("id,'@a\n-1,'=1+1\n");
   expect(() => csv({ format: "csv", columns: ["id"] })).toThrow('the attribute "@a"');
 });
+
+it("an import reads the CSV column of an indexed vector as JSON", () => {
+  const table = { ...tableWithKey("id", "N"), VectorIndexes: [{ VectorAttribute: { AttributeName: "v" } }] };
+  expect(read('id,v\n1,"[0.5,2]"', { format: "csv", table })).toEqual([
+    [2, { ...ID, v: { L: [{ N: "0.5" }, { N: "2" }] } }],
+  ]);
+});

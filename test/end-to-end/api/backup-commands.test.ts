@@ -79,6 +79,19 @@ it("covey restore brings back a deleted table, and covey backup verify names a b
   );
 });
 
+it("covey backup describe shows a vector index, and covey restore keeps it", async () => {
+  await covey(old, "table create books --key id:N --vector-index similar=v:2,filter=year:N");
+  await covey(old, `put books '{"id":3,"v":[1,0]}'`);
+  await covey(old, "backup create books only");
+  expect(await covey(old, "backup describe books only --output csv")).toContain(
+    'vector index similar,"v:2,distance=cosine,filter=year"',
+  );
+  await covey(old, "restore books --to novels --backup only");
+  expect(await covey(old, "search novels --vector 0,1")).toBe('{"score":1,"item":{"id":3}}\n');
+  for (const line of ["backup delete books only", "table delete books", "table delete novels"])
+    await covey(old, `${line} --yes`);
+});
+
 it("runs every example in the help of backup and restore", async () => {
   const names = [
     "pitr",

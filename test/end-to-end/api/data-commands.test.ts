@@ -68,7 +68,7 @@ async function covey(line: string, terminal: Terminal = {}): Promise<string> {
   return chunks.join("");
 }
 
-it("runs every example in the help of table, put, get, query, scan, delete, sql and sample", async () => {
+it("runs every example in the help of table, put, get, query, scan, delete, search, sql and sample", async () => {
   const { program, chunks } = createProgram({});
   const printed: Record<string, string> = {};
   for (const command of program.commands.flatMap((one) => (one.commands.length > 0 ? one.commands : [one]))) {
@@ -172,6 +172,80 @@ describe("the CLI, on a table with items,", () => {
       expect(await covey("scan words")).toBe(before);
     },
   );
+});
+
+describe("the CLI, on a table with a vector index,", () => {
+  const INDEX = "v:2,distance=euclidean,hash=shelf:S,filter=year:N,filter=mark:B";
+  const idsOf = async (line: string, terminal?: Terminal): Promise<string> => {
+    const results = JSON.parse(await covey(`search maps ${line} --output json`, terminal)) as {
+      item: { id: number };
+    }[];
+    return results.map(({ item }) => item.id).join();
+  };
+
+  beforeAll(async () => {
+    await covey(`table create maps --key id:N --vector-index near=${INDEX}`);
+    for (const id of [1, 2, 3, 4]) {
+      const item = {
+        id: { N: `${id}` },
+        shelf: { S: id < 4 ? "a" : "it's" },
+        year: { N: `${id - 3}` },
+        v: { L: [{ N: `${id}` }, { N: "0" }] },
+        ...(id === 3 && { mark: { B: "AA==" } }),
+      };
+      await covey("put maps --dynamodb-json", { input: JSON.stringify(item) });
+    }
+    await covey(`put maps '{"id": 5}'`);
+  });
+
+  it.each([
+    ["1", "2,3"],
+    ["3.0 --top-k 1", "2"],
+    ["3 --top-k 100", "2,1"],
+    [`1 --where "shelf = 'it''s'"`, "4"],
+    [`1 --where '"year" = -1 or year > 0'`, "2"],
+    ["1 --where '(year != -1 OR year IN (7, 8))'", "3"],
+    [`1 --where "mark = 'AA=='"`, "3"],
+    ["1 --where 'attribute_not_exists(mark) AND year BETWEEN -5 AND 5'", "2"],
+    [`--vector -1,0 --where "shelf = 'a'"`, "1,2,3"],
+    [`--vector - --where "shelf = 'a'"`, "3,2,1"],
+  ])("finds the neighbors for covey search %s", async (line, ids) => {
+    expect(await idsOf(line, { input: "[\n 9,\n 0\n]\n" })).toBe(ids);
+  });
+
+  it("prints the score, the key and the chosen attributes", async () => {
+    const line = "search maps 1 --top-k 1 --attributes year";
+    expect(JSON.parse(await covey(line))).toEqual({ score: 1, item: { id: 2, year: -1 } });
+    expect(await covey(`${line} --output csv`)).toBe("(score),id,year\n1,2,-1\n");
+  });
+
+  it.each([
+    ["search maps", "either the key of an item or --vector"],
+    ["search maps 1 --vector 1,0", "either the key of an item or --vector"],
+    ["search maps 9", "has no item with the key 9"],
+    ["search maps 5", "no vector of 2 dimensions in v"],
+    ["search maps 1 --index far", 'no vector index "far"; choose one of: near'],
+    ["search maps --vector 1,NaN", '"NaN" is not a number'],
+    ["search maps --vector 1,0", "needs the condition shelf = VALUE"],
+    ["search maps 1 --where 'shelf = a'", "put text in single quotes"],
+    [`search maps 1 --where "shelf = 'a"`, "not valid at 'a"],
+    ["scan maps --index near", "is a vector index"],
+    ["table update maps --add-vector-index far=v", "is not a vector index such as"],
+    ["table update maps --add-vector-index far=v:2,distance=miles", '"distance=miles" is not one of'],
+  ])("explains the mistake in covey %s", async (line, message) => {
+    await expect(covey(line)).rejects.toThrow(message);
+  });
+
+  it("describes, adds and removes vector indexes", async () => {
+    expect(await covey("table describe maps --output csv")).toContain(
+      `vector index near (ACTIVE),"${INDEX}"`,
+    );
+    await covey("table update maps --add-vector-index far=v:2,distance=dot-product");
+    expect(await idsOf("1 --index far")).toBe("4,3,2");
+    await expect(idsOf("1")).rejects.toThrow("several vector indexes");
+    await covey("table update maps --remove-index far --yes");
+    expect(await idsOf("1")).toBe("2,3");
+  });
 });
 
 it("covey scan, query and table empty handle a table whose items span several result pages", async () => {

@@ -6,12 +6,15 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Migration } from "../../../cli/data/migrate/migration.js";
 import type { State } from "../../../cli/data/migrate/progress-table.js";
 import type { Settings } from "../../../cli/data/migrate/run.js";
+import { parseVectorIndex } from "../../../cli/data/vector-index.js";
 import { ApiError, type DynamoApi, type Input, type Item } from "../../../cli/dynamodb/api.js";
 import {
+  addVectorIndexChange,
   createTable,
   deleteTable,
   listTables,
   streamChange,
+  untilActive,
   type StreamView,
 } from "../../../cli/dynamodb/tables.js";
 import { startDevNode, type DevNode } from "../support/dev-node.js";
@@ -73,7 +76,10 @@ function writes(input: object, value: string): boolean {
 
 describe.concurrent("covey migrate", () => {
   it("copies a table by S3 export and import, and resumes after a crash without starting either twice", async () => {
-    const { from, put, migrate, values } = await tablesFor("bucket");
+    const { from, to, put, migrate, values } = await tablesFor("bucket");
+    const change = addVectorIndexChange(parseVectorIndex("similar=v:2,filter=year:N"));
+    await node.api.call("UpdateTable", { TableName: from, ...change });
+    await untilActive(node.api, from, { timeoutMs: Infinity });
     await expect(migrate({ bucket: "moves" })).rejects.toThrow("needs point-in-time recovery");
     const PointInTimeRecoverySpecification = { PointInTimeRecoveryEnabled: true };
     await node.api.call("UpdateContinuousBackups", { TableName: from, PointInTimeRecoverySpecification });
@@ -92,6 +98,7 @@ describe.concurrent("covey migrate", () => {
     );
     expect(await values()).toEqual(["a=ImportTable", "b=old", "c=old"]);
     expect((await node.api.call("ListExports", {})).ExportSummaries).toHaveLength(1);
+    expect((await node.api.call("DescribeTable", { TableName: to })).Table!.VectorIndexes).toHaveLength(1);
   });
 
   it("never lets a delayed write from an earlier attempt or a crashed run overwrite newer data", async () => {

@@ -8,6 +8,7 @@ import { Agent, createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
 import { HttpApi } from "../../../cli/data/http-api.js";
+import { vectorDefinitionOf } from "../../../cli/data/migrate/indexes.js";
 import { scanPages } from "../../../cli/data/transfer/parallel-scan.js";
 import type { DynamoApi, Item } from "../../../cli/dynamodb/api.js";
 import { BatchWriter } from "../../../cli/dynamodb/batch-write.js";
@@ -53,6 +54,7 @@ function itemOf(i: number, version: number): Item {
     ...keyOf(i),
     version: { N: `${version}` },
     state: { S: `state-${version % 3}` },
+    ...(i % 50 === 0 && { shop: { S: "main" }, v: { L: [{ N: `${i}` }, { N: "100" }] } }),
     amount: { N: `${i + 1}`.padEnd(38, "7") },
     nested: { M: { tags: { SS: ["a", `b${i}`] }, list: { L: [{ B: btoa(`\xff${i}`) }, { NULL: true }] } } },
   };
@@ -92,19 +94,23 @@ it("runs every example in the help of migrate", { timeout: 3_600_000 }, async ()
   const [help] = await Promise.all([
     shell.ok("covey migrate --help"),
     shell.ok(
-      "covey table create orders --key user:S,n:N --index by_state=state:S --local-index by_version=user:S,version:N --ttl ends",
+      "covey table create orders --key user:S,n:N --index by_state=state:S --local-index by_version=user:S,version:N --ttl ends --vector-index similar=v:2,hash=shop:S",
     ),
   ]);
   const [follow, verify, finish, ...others] = help
     .match(/(?<=^ {2})covey .*/gm)!
     .map((line) => line.replace("$SOURCE", source.endpoint).replace("$TARGET", target.endpoint));
   expect(others).toEqual([]);
-  // This item is older than the index by_size, and does not fit it.
+  // This item is older than the indexes by_size and by_shape, and fits neither.
   const Key = keyOf(-1);
-  await source.api.call("PutItem", { TableName, Item: { ...Key, size: { S: "large" } } });
+  await source.api.call("PutItem", {
+    TableName,
+    Item: { ...Key, size: { S: "large" }, shape: { L: [{ N: "1" }] } },
+  });
   const bySize = addIndexChange({}, { name: "by_size", key: [{ name: "size", type: "N" }] });
   await source.api.call("UpdateTable", { TableName, ...bySize });
   await untilActive(source.api, TableName, { timeoutMs: LONG_WAIT.timeout });
+  await shell.ok("covey table update orders --add-vector-index by_shape=shape:2,filter=color:S");
   const table = (await source.api.call("DescribeTable", { TableName })).Table!;
   const Tags = [{ Key: "team", Value: "shop" }];
   await source.api.call("TagResource", { ResourceArn: table.TableArn, Tags });
@@ -146,13 +152,14 @@ it("runs every example in the help of migrate", { timeout: 3_600_000 }, async ()
   expect(await itemsOf(target.api)).toEqual(await itemsOf(source.api));
   expect(await ttl()).toMatchObject({ AttributeName: "ends" });
   expect(await listTables(target.api)).toEqual([TableName]);
-  const { KeySchema, GlobalSecondaryIndexes, LocalSecondaryIndexes, TableArn } = (
+  const { KeySchema, GlobalSecondaryIndexes, LocalSecondaryIndexes, VectorIndexes, TableArn } = (
     await target.api.call("DescribeTable", { TableName })
   ).Table!;
   expect([KeySchema, GlobalSecondaryIndexes?.[0]?.KeySchema, LocalSecondaryIndexes?.[0]?.KeySchema]).toEqual(
     [table, table.GlobalSecondaryIndexes![0]!, table.LocalSecondaryIndexes![0]!].map((one) => one.KeySchema),
   );
   expect(await target.api.call("Scan", { TableName, IndexName: "by_size" })).toMatchObject({ Count: 0 });
+  expect(VectorIndexes!.map(vectorDefinitionOf)).toEqual(table.VectorIndexes!.map(vectorDefinitionOf));
   expect(await tagsOf(target.api, TableArn!)).toEqual(Tags);
   const after = (await source.api.call("DescribeTable", { TableName })).Table!;
   expect(after.StreamSpecification?.StreamEnabled).not.toBe(true);
