@@ -2,14 +2,17 @@ import { ActionIcon, Checkbox, Group, Table, Text, VisuallyHidden } from "@manti
 import { KeyIcon, SidebarExpandIcon } from "@primer/octicons-react";
 import { memo } from "react";
 import type { Item } from "../../../cli/dynamodb/api.js";
+import { formatScore } from "../../../cli/dynamodb/vectors.js";
 import { counted } from "../format.js";
 import { Scrollable } from "../page.js";
 import { Value } from "./value.js";
-import { namesIn, preview, valueIn } from "./values.js";
+import { isVector, namesIn, preview, valueIn } from "./values.js";
 
 /** Items can have thousands of attributes, and a browser cannot draw that many columns. */
 const COLUMNS_MAX = 30;
 const CELL_LENGTH = 48;
+/** The digits of a vector tell a reader little, so they get less room. */
+const VECTOR_LENGTH = 16;
 
 export interface Selection {
   readonly items: ReadonlySet<Item>;
@@ -22,9 +25,11 @@ interface Props {
   readonly keyNames: readonly string[];
   readonly onOpen: (item: Item) => void;
   readonly selection?: Selection;
+  /** For the results of a vector search: one for each item. */
+  readonly scores?: readonly number[];
 }
 
-export function ItemGrid({ items, keyNames, onOpen, selection }: Props) {
+export function ItemGrid({ items, keyNames, onOpen, selection, scores }: Props) {
   const names = columnsOf(items, keyNames);
   const columns = names.slice(0, COLUMNS_MAX);
   const selectedCount = items.filter((item) => selection?.items.has(item)).length;
@@ -51,6 +56,7 @@ export function ItemGrid({ items, keyNames, onOpen, selection }: Props) {
                   />
                 )}
               </Table.Th>
+              {scores && <Table.Th>Score</Table.Th>}
               {columns.map((name) => (
                 <Table.Th key={name}>
                   {keyNames.includes(name) && <KeyIcon size={12} />}{" "}
@@ -93,6 +99,7 @@ export function ItemGrid({ items, keyNames, onOpen, selection }: Props) {
                       </ActionIcon>
                     </Group>
                   </Table.Td>
+                  {scores && <Table.Td fw={600}>{formatScore(scores[i]!)}</Table.Td>}
                   {columns.map((name) => (
                     <Cell key={name} item={item} name={name} />
                   ))}
@@ -122,5 +129,9 @@ function columnsOf(items: readonly Item[], keyNames: readonly string[]): string[
 
 const Cell = memo(function Cell({ item, name }: { readonly item: Item; readonly name: string }) {
   const value = valueIn(item, name);
-  return <Table.Td>{value && <Value value={value} lengthMax={CELL_LENGTH} />}</Table.Td>;
+  return (
+    <Table.Td>
+      {value && <Value value={value} lengthMax={isVector(value) ? VECTOR_LENGTH : CELL_LENGTH} />}
+    </Table.Td>
+  );
 });

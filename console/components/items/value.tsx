@@ -1,7 +1,8 @@
 import { Anchor, Badge, Text } from "@mantine/core";
 import { useState } from "react";
 import type { AttributeValue } from "../../../cli/dynamodb/api.js";
-import { preview, TYPE_NAMES, typeOf } from "./values.js";
+import { counted } from "../format.js";
+import { isVector, preview, TYPE_NAMES, typeOf } from "./values.js";
 import "./items.css";
 
 interface Props {
@@ -10,7 +11,7 @@ interface Props {
   readonly lengthMax: number;
 }
 
-/** A value as plain text. Sets and binary values are labeled, because they look like lists and strings. */
+/** A value as plain text. Sets and binary values are labeled, because they look like lists and strings. A vector shows its size. */
 export function Value({ value, lengthMax }: Props) {
   const type = typeOf(value);
   return (
@@ -18,9 +19,9 @@ export function Value({ value, lengthMax }: Props) {
       <span className="covey-value" data-type={type}>
         {value.N ?? preview(value, lengthMax)}
       </span>
-      {["B", "SS", "NS", "BS"].includes(type) && (
+      {(["B", "SS", "NS", "BS"].includes(type) || isVector(value)) && (
         <Badge component="span" color="gray" size="xs" ml={6}>
-          {TYPE_NAMES[type]}
+          {value.L ? counted(value.L.length, "number") : TYPE_NAMES[type]}
         </Badge>
       )}
     </>

@@ -28,6 +28,11 @@ export function typeOf(value: AttributeValue): ValueType {
   return Object.keys(value)[0] as ValueType;
 }
 
+/** Whether the value is a long list of numbers, such as an embedding. */
+export function isVector({ L = [] }: AttributeValue): boolean {
+  return L.length >= 32 && L.every(({ N }) => N !== undefined);
+}
+
 /** Unlike `item[name]`, this does not find "constructor" in every item. */
 export function valueIn(item: Item | undefined, name: string): AttributeValue | undefined {
   return item !== undefined && Object.hasOwn(item, name) ? item[name] : undefined;

@@ -14,7 +14,7 @@ import { simulate, type Trial, type Verdict } from "./simulate.js";
 const DRAFT = "draft";
 /** Suggestions only: any action can be typed. */
 const ACTIONS = [
-  ..."GetItem Query Scan PutItem UpdateItem DeleteItem BatchGetItem BatchWriteItem PartiQLSelect DescribeTable ListTables CreateTable DeleteTable"
+  ..."GetItem Query Scan SearchVectors PutItem UpdateItem DeleteItem BatchGetItem BatchWriteItem PartiQLSelect DescribeTable ListTables CreateTable DeleteTable"
     .split(" ")
     .map((name) => `dynamodb:${name}`),
   "covey:Read",

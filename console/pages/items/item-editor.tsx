@@ -1,16 +1,18 @@
 import { Alert, Button, Group, SegmentedControl, Stack, Text } from "@mantine/core";
-import { AlertIcon, DuplicateIcon, TrashIcon } from "@primer/octicons-react";
+import { AlertIcon, DuplicateIcon, SearchIcon, TrashIcon } from "@primer/octicons-react";
 import { useMutation } from "@tanstack/react-query";
 import { lazy, Suspense, useState } from "react";
 import type { Item, TableDescription } from "../../../cli/dynamodb/api.js";
 import { InputError, isPlain } from "../../../cli/dynamodb/values.js";
+import { vectorIn } from "../../../cli/dynamodb/vectors.js";
+import { addressOf } from "../../api/address.js";
 import { useClients } from "../../api/clients.js";
 import { ErrorState, Loading } from "../../components/states.js";
 import { AttributeForm } from "./attribute-form.js";
 import { Conflict } from "./conflict.js";
 import { draftOf, itemOfDraft, type Draft, type Mode } from "./draft.js";
 import { createItem, editItem, hasSameKey } from "./save.js";
-import { keyNames } from "./search.js";
+import { keyNames, keyParameters, keyTexts } from "./search.js";
 
 const JsonEditor = lazy(() => import("../../components/items/json-editor.js"));
 const MODE_NAMES: Readonly<Record<Mode, string>> = {
@@ -93,6 +95,7 @@ export function ItemEditor({ table, initial, isNew, onEdit, onSaved, onCopy, onD
         />
         {seen && (
           <Group gap="xs">
+            {!isDirty && <NeighborsLink table={table} item={seen} />}
             <Button
               variant="default"
               size="xs"
@@ -169,5 +172,21 @@ export function ItemEditor({ table, initial, isNew, onEdit, onSaved, onCopy, onD
         </Group>
       </Stack>
     </Stack>
+  );
+}
+
+/** Shows nothing unless the item has a vector for one of the table's indexes. */
+function NeighborsLink({ table, item }: { readonly table: TableDescription; readonly item: Item }) {
+  const index = table.VectorIndexes?.find((one) => vectorIn(item, one))?.IndexName;
+  if (index === undefined) return null;
+  const href = addressOf("/vectors", {
+    table: table.TableName,
+    index,
+    ...keyParameters("item", keyTexts(table, item)),
+  });
+  return (
+    <Button component="a" href={href} variant="default" size="xs" leftSection={<SearchIcon />}>
+      Find neighbors
+    </Button>
   );
 }

@@ -3,6 +3,7 @@ import { PlusIcon } from "@primer/octicons-react";
 import { useState } from "react";
 import type { TableDescription } from "../../../cli/dynamodb/api.js";
 import { addIndexChange, removeIndexChange, type TableChange } from "../../../cli/dynamodb/tables.js";
+import type { VectorIndex } from "../../../cli/dynamodb/vectors.js";
 import { addressOf } from "../../api/address.js";
 import { useClients } from "../../api/clients.js";
 import { DESTRUCTIVE, IN_ROW } from "../../components/buttons.js";
@@ -10,9 +11,10 @@ import { ConfirmDialog } from "../../components/confirm-dialog.js";
 import { formatBytes, formatCount } from "../../components/format.js";
 import { NameField } from "../../components/name-field.js";
 import { Panel, Scrollable } from "../../components/page.js";
+import { VectorSchema } from "../../components/vector-schema.js";
 import { KeyFields, KeyNames, keyOfDraft, NO_KEY, Status, useRefreshing } from "./parts.js";
 
-type Index = NonNullable<TableDescription["GlobalSecondaryIndexes"]>[number];
+type Index = NonNullable<TableDescription["GlobalSecondaryIndexes"]>[number] & VectorIndex;
 
 export function Indexes({ table }: { readonly table: TableDescription }) {
   const { dynamo } = useClients();
@@ -21,8 +23,12 @@ export function Indexes({ table }: { readonly table: TableDescription }) {
   const [doomed, setDoomed] = useState<string>();
   const update = (change: TableChange) =>
     refreshing(dynamo.call("UpdateTable", { ...change, TableName: table.TableName }));
-  const globals = table.GlobalSecondaryIndexes ?? [];
-  const indexes: readonly Index[] = [...globals, ...(table.LocalSecondaryIndexes ?? [])];
+  const locals = table.LocalSecondaryIndexes ?? [];
+  const indexes: readonly Index[] = [
+    ...(table.GlobalSecondaryIndexes ?? []),
+    ...locals,
+    ...(table.VectorIndexes ?? []),
+  ];
   const add = (
     <Button variant="default" size="xs" leftSection={<PlusIcon />} onClick={() => setAdding(true)}>
       Add index
@@ -51,11 +57,18 @@ export function Indexes({ table }: { readonly table: TableDescription }) {
               {indexes.map((index) => (
                 <Table.Tr key={index.IndexName}>
                   <Table.Td fw={600}>
-                    <Anchor href={addressOf("/items", { table: table.TableName, index: index.IndexName })}>
+                    <Anchor
+                      href={addressOf(index.VectorAttribute ? "/vectors" : "/items", {
+                        table: table.TableName,
+                        index: index.IndexName,
+                      })}
+                    >
                       {index.IndexName}
                     </Anchor>
                   </Table.Td>
-                  <Table.Td>{globals.includes(index) ? "Global" : "Local"}</Table.Td>
+                  <Table.Td>
+                    {index.VectorAttribute ? "Vector" : locals.includes(index) ? "Local" : "Global"}
+                  </Table.Td>
                   <Table.Td>
                     {index.Backfilling ? (
                       <Backfill index={index} table={table} />
@@ -64,13 +77,17 @@ export function Indexes({ table }: { readonly table: TableDescription }) {
                     )}
                   </Table.Td>
                   <Table.Td>
-                    <KeyNames table={table} index={index.IndexName} />
+                    {index.VectorAttribute ? (
+                      <VectorSchema index={index} />
+                    ) : (
+                      <KeyNames table={table} index={index.IndexName} />
+                    )}
                   </Table.Td>
                   <Table.Td>{projectionOf(index)}</Table.Td>
                   <Table.Td ta="right">{formatCount(index.ItemCount ?? 0)}</Table.Td>
                   <Table.Td ta="right">{formatBytes(index.IndexSizeBytes ?? 0)}</Table.Td>
                   <Table.Td ta="right">
-                    {globals.includes(index) && index.IndexStatus !== "DELETING" && (
+                    {!locals.includes(index) && index.IndexStatus !== "DELETING" && (
                       <Button
                         {...IN_ROW}
                         {...DESTRUCTIVE}
@@ -97,7 +114,7 @@ export function Indexes({ table }: { readonly table: TableDescription }) {
           onConfirm={() => update(removeIndexChange(table, doomed))}
           onClose={() => setDoomed(undefined)}
         >
-          <Text>Queries on this index will fail. The table keeps its items.</Text>
+          <Text>Reads of this index will fail. The table keeps its items.</Text>
         </ConfirmDialog>
       )}
     </Panel>

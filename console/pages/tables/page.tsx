@@ -92,7 +92,11 @@ function Row({ name }: { readonly name: string }) {
       </Table.Tr>
     );
   }
-  const indexes = (table.GlobalSecondaryIndexes?.length ?? 0) + (table.LocalSecondaryIndexes?.length ?? 0);
+  const indexes = [
+    table.GlobalSecondaryIndexes,
+    table.LocalSecondaryIndexes,
+    table.VectorIndexes,
+  ].flatMap<unknown>((list) => list ?? []).length;
   const features = [
     indexes > 0 && (indexes === 1 ? "1 index" : `${indexes} indexes`),
     table.StreamSpecification?.StreamEnabled && "Stream",

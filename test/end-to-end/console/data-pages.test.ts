@@ -1,4 +1,4 @@
-/** Goal: the pages Items, PartiQL and Stream work alike on an open and on a secured cluster. */
+/** Goal: the pages Items, PartiQL, Vector search and Stream work alike on an open and on a secured cluster. */
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   CreateAccessKeyCommand,
@@ -103,6 +103,55 @@ describe.each([
     await button(page, "Save").click();
     await expect.poll(() => gridOf(page)).toContain("ana | 1 | garden | Mine");
     expect(await stored()).toEqual({ ...theirs, text: "Mine", likes: 4 });
+  });
+
+  it.runIf(isOpen)("find the neighbors of an item and of a vector, and delete the vector index", async () => {
+    const vectorOf = (n: number) =>
+      Array.from({ length: 384 }, (_, i) => Number(Math.sin(i + n / 4).toFixed(7)));
+    const index = {
+      IndexName: "similar",
+      VectorAttribute: { AttributeName: "embedding" },
+      SearchSchema: [
+        { AttributeName: "room", SearchSchemaElementType: "HASH" },
+        { AttributeName: "n", SearchSchemaElementType: "INLINE_FILTER" },
+      ],
+      Dimensions: 384,
+      DistanceFunction: "COSINE",
+      Projection: { ProjectionType: "ALL" },
+    };
+    const items = MESSAGES.map(({ room, n, text }) => ({ room, n, text, embedding: vectorOf(n) }));
+    await tableWith(covey, ["notes", "room:S n:N", { request: { VectorIndexes: [index] } }], items);
+    const page = await covey.open("/items?table=notes");
+    const found = async (count: number) => {
+      await page.getByText(`${count} items, the nearest first`).waitFor();
+      return (await gridOf(page)).slice(1).map((row) => Number(row.split(" | ")[2]));
+    };
+    await page.getByText("384 numbers").first().waitFor();
+    await inspect(page, "items-with-vectors");
+    await button(page, "Open garden, 4").click();
+    await page.getByRole("link", { name: "Find neighbors" }).click();
+    expect(await found(3)).toEqual([3, 2, 1]);
+    await inspect(page, "vectors");
+
+    await page.getByLabel("Near").selectOption("A vector");
+    await page.getByRole("textbox", { name: "Vector" }).fill(JSON.stringify(vectorOf(0)));
+    await button(page, "Search").click();
+    await page.getByText("needs the condition room = VALUE").waitFor();
+    await page.getByLabel("Condition").fill("room = 'garden' AND n > 1");
+    await page.getByLabel("Results").fill("2");
+    await button(page, "Search").click();
+    await page.reload();
+    expect(await found(2)).toEqual([2, 3]);
+
+    const details = await covey.open("/tables?table=notes");
+    await details.getByText("384 dimensions, cosine").waitFor();
+    await inspect(details, "vector-index");
+    await button(details, "Delete similar").click();
+    await details.getByRole("dialog").getByRole("textbox").fill("similar");
+    await button(details, "Delete index").click();
+    await details.getByText("None. A global index").waitFor();
+    await page.reload();
+    await page.getByText("This table has no vector index").waitFor();
   });
 
   it("explain, autocomplete and run PartiQL, but do not automatically run a statement that came in the URL", async () => {
