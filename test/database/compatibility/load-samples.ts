@@ -1,6 +1,7 @@
 /** The samples of restores and imports; see samples.ts. */
 import type { SingleNode } from "../../support/single-node.js";
 import { globalIndex, tableRequest } from "../../support/tables.js";
+import { vectorIndex } from "../../support/vectors.js";
 
 type Samples = readonly (readonly [operation: string, request: Record<string, unknown>])[];
 
@@ -11,6 +12,11 @@ const SSESpecification = { Enabled: true, SSEType: "KMS", KMSMasterKeyId: "key" 
 const INDEX = "global g:N - x";
 const ON_DEMAND_INDEXES = [{ ...globalIndex(INDEX).index, OnDemandThroughput, WarmThroughput }];
 const PROVISIONED_INDEXES = [{ ...globalIndex(INDEX).index, ProvisionedThroughput }];
+export const VECTOR_INDEX = {
+  ...vectorIndex("near", "COSINE"),
+  SearchSchema: [{ AttributeName: "p", SearchSchemaElementType: "INLINE_FILTER" }],
+  Projection: { ProjectionType: "INCLUDE", NonKeyAttributes: ["x"] },
+};
 
 /** The table must have a backup in the first node, and point-in-time recovery in the second. Stops both nodes. */
 export async function restoreSamples(
@@ -27,6 +33,7 @@ export async function restoreSamples(
     GlobalSecondaryIndexOverride: ON_DEMAND_INDEXES,
     LocalSecondaryIndexOverride: [globalIndex("local p:S l:N x").index],
     OnDemandThroughputOverride: OnDemandThroughput,
+    VectorIndexOverride: [VECTOR_INDEX],
     SSESpecificationOverride: SSESpecification,
   };
   const provisioned = {
@@ -51,7 +58,12 @@ export async function importSamples(node: SingleNode, source: object): Promise<S
   const { ImportSummaryList, NextToken } = await node.run("ListImports", { PageSize: 1 });
   const [{ ImportArn, TableArn }] = ImportSummaryList;
   const table = (request: object) => tableRequest("New", "p:S", { globalIndexes: [INDEX], request });
-  const onDemand = { GlobalSecondaryIndexes: ON_DEMAND_INDEXES, OnDemandThroughput, SSESpecification };
+  const onDemand = {
+    GlobalSecondaryIndexes: ON_DEMAND_INDEXES,
+    VectorIndexes: [VECTOR_INDEX],
+    OnDemandThroughput,
+    SSESpecification,
+  };
   const provisioned = {
     BillingMode: "PROVISIONED",
     GlobalSecondaryIndexes: PROVISIONED_INDEXES,

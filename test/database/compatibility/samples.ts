@@ -3,8 +3,9 @@ import { CoveyError } from "../../../core/errors.js";
 import { runThrough, runUntil } from "../../support/run-clock.js";
 import { SingleNode } from "../../support/single-node.js";
 import { exportSamples, startExports } from "./export-samples.js";
-import { importSamples, restoreSamples } from "./load-samples.js";
+import { importSamples, restoreSamples, VECTOR_INDEX } from "./load-samples.js";
 import { createTable, globalIndex, tableRequest } from "../../support/tables.js";
+import { listOf, vectorIndex, vectorTable } from "../../support/vectors.js";
 
 export type Json = Record<string, unknown>;
 export type Sample = readonly [operation: string, request: Json];
@@ -33,6 +34,12 @@ async function prepared(): Promise<SingleNode> {
   await createTable(node, TableName, "p:S s:N", { ...indexes, request });
   await createTable(node, "Others", "p:S", { request });
   await node.run("CreateTable", provisioned("Provisioned"));
+  await node.run("CreateTable", vectorTable("Vectors", [vectorIndex("near", "COSINE", ["price"])]));
+  await node.run("PutItem", {
+    TableName: "Vectors",
+    Item: { pk: { S: "a" }, v: listOf([1, 2, 3]), price: n(2) },
+  });
+  await node.feed();
   for (const s of [1, 2, 3]) await node.run("PutItem", { TableName, Item: { ...key(s), x: n(s), l: n(-s) } });
   const ResourceArn = (await node.run("DescribeTable", { TableName })).Table.TableArn;
   await node.run("PutResourcePolicy", { ResourceArn, Policy: policy("dynamodb:GetItem", ResourceArn) });
@@ -135,6 +142,7 @@ export async function samples(): Promise<readonly Sample[]> {
   const { TableArn, LatestStreamArn } = (await node.run("DescribeTable", { TableName })).Table;
   return [
     ...itemSamples(),
+    ...vectorSamples(),
     ...(await statementSamples(node)),
     ...(await tableSamples(node, TableArn)),
     ...(await streamSamples(node, LatestStreamArn)),
@@ -208,6 +216,19 @@ function itemSamples(): readonly Sample[] {
     transaction({ Put: { ...put, ...CONDITION } }),
     transaction({ Delete: { ...keyed, ...CONDITION } }),
     transaction({ Update: { ...update, ...CONDITION } }),
+  ];
+}
+
+function vectorSamples(): readonly Sample[] {
+  const near = { TableName: "Vectors", IndexName: "near", SearchVector: listOf([1, 0, 0]).L, TopK: 100 };
+  return [
+    [
+      "SearchVectors",
+      { ...near, ...CAPACITY, ...PROJECTION, ...VALUES, SearchConditionExpression: "price = :v" },
+    ],
+    ["CreateTable", { ...tableRequest("New", "p:S"), VectorIndexes: [VECTOR_INDEX] }],
+    ["UpdateTable", { TableName, VectorIndexUpdates: [{ Create: VECTOR_INDEX }] }],
+    ["UpdateTable", { TableName: "Vectors", VectorIndexUpdates: [{ Delete: { IndexName: "near" } }] }],
   ];
 }
 
