@@ -15,7 +15,7 @@ const ATTEMPTS_MAX = 600;
 export type Call = <Output>(operation: string, input: object) => Promise<Output>;
 
 /** A retryable error, thrown when the server is overloaded or does not know about the new table yet. */
-class TransientError extends Error {}
+export class TransientError extends Error {}
 
 /** Runs `work` with `count` connections, spread over `addresses` (host:port), and closes them afterwards. */
 export async function withCalls<T>(
@@ -35,19 +35,26 @@ export async function withCalls<T>(
   }
 }
 
-/**
- * Creates the table and stores items 0 to `items` - 1, stopping early if `signal` is aborted. Rejects if a batch keeps
- * failing for a minute.
- */
-export function fillOverHttp(
+type FillOptions = Access & { readonly table?: string; readonly signal?: AbortSignal };
+
+/** Creates the table, and fills it with `putOverHttp`. */
+export async function fillOverHttp(
   addresses: readonly string[],
   items: number,
   itemOf: (number: number) => WireItem,
-  {
-    table = TABLE,
-    signal,
-    ...access
-  }: Access & { readonly table?: string; readonly signal?: AbortSignal } = {},
+  options: FillOptions = {},
+): Promise<void> {
+  const input = { ...createTableInput, TableName: options.table ?? TABLE };
+  await withCalls(addresses, 1, ([call]) => call!("CreateTable", input), options);
+  await putOverHttp(addresses, items, itemOf, options);
+}
+
+/** Stores items 0 to `items` - 1, stopping early if `signal` is aborted. Rejects if a batch keeps failing for a minute. */
+export async function putOverHttp(
+  addresses: readonly string[],
+  items: number,
+  itemOf: (number: number) => object,
+  { table = TABLE, signal, ...access }: FillOptions,
 ): Promise<void> {
   let next = 0;
   const fill = async (call: Call) => {
@@ -60,15 +67,7 @@ export function fillOverHttp(
       );
     }
   };
-  return withCalls(
-    addresses,
-    FILL_CONNECTIONS,
-    async (calls) => {
-      await calls[0]!("CreateTable", { ...createTableInput, TableName: table });
-      await Promise.all(calls.map(fill));
-    },
-    access,
-  );
+  await withCalls(addresses, FILL_CONNECTIONS, (calls) => Promise.all(calls.map(fill)), access);
 }
 
 function callOver(connection: HttpConnection, address: string, signer: RequestSigner | undefined): Call {
