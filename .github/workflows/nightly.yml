@@ -43,6 +43,7 @@ jobs:
             package,
             machines,
             terraform,
+            embeddings,
             docs,
             compose,
             soak,

@@ -139,6 +139,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "creates, updates and destroys examples/terraform with OpenTofu (conda-forge)",
     command: tests("long/terraform.test.ts"),
   },
+  embeddings: {
+    summary: "runs examples/docs-search with a real embedding model (npm, Hugging Face)",
+    command: tests("long/docs-search.test.ts"),
+  },
   docs: {
     summary: "runs the code blocks of the documentation, builds the site and checks its links (Linux)",
     command: tests("end-to-end/docs", "long/site.test.ts"),
