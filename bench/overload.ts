@@ -2,9 +2,10 @@
  * Measures how three secured nodes treat a quiet tenant while a noisy one overloads them. The quiet tenant sends 60 small
  * requests a second. Each row runs the noisy tenant alone, and then both together. `put` does that at two and four times
  * the peak rate. With `--without-quiet`, the quiet tenant sends requests only before and after these floods.
+ * `search` runs only if it is named, because older builds have no vector indexes.
  *
- * `node dist/bench/overload.js [scan] [batchGet] [batchWrite] [hotKey] [put] [--seconds 30] [--without-quiet]
- *   [--with OTHER/dist] [--profile DIRECTORY]`
+ * `node dist/bench/overload.js [scan] [search] [batchGet] [batchWrite] [hotKey] [put] [--seconds 30] [--without-quiet]
+ *   [--vectors 50000] [--with OTHER/dist] [--profile DIRECTORY]`
  */
 import { resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -14,11 +15,13 @@ import { CoveyClient } from "../client/index.js";
 import { BenchCluster, FULL_SECURITY, OWN_BUILD } from "./cluster/bench-cluster.js";
 import { createUser } from "./cluster/bench-user.js";
 import { withServers } from "./cluster/with-servers.js";
+import { putOverHttp } from "./load/http-table.js";
 import { median, quantile } from "./load/quantile.js";
 import { setUpRequests, SMALL_ITEMS, TABLES, type LoadName } from "./overload/loads.js";
 import { Tenant, type Run, type Sample } from "./overload/tenant.js";
+import { tableInput, vectorItem } from "./vectors/requests.js";
 
-const CONNECTIONS = { scan: 32, batchGet: 16, batchWrite: 16, hotKey: 256, put: 256 };
+const CONNECTIONS = { scan: 32, search: 32, batchGet: 16, batchWrite: 16, hotKey: 256, put: 256 };
 /** Enough connections that a request at a fixed rate rarely has to wait for one. */
 const FLOOD_CONNECTIONS = 2_400;
 const QUIET = { load: "quiet", connections: 60, rate: 60 } as const;
@@ -29,13 +32,14 @@ const { values, positionals } = parseArgs({
   options: {
     seconds: { type: "string", default: "30" },
     "without-quiet": { type: "boolean", default: false },
+    vectors: { type: "string", default: "50000" },
     with: { type: "string" },
     profile: { type: "string" },
   },
 });
 const seconds = Number(values.seconds);
-const rows = Object.entries(CONNECTIONS).filter(
-  ([name]) => positionals.length === 0 || positionals.includes(name),
+const rows = Object.entries(CONNECTIONS).filter(([name]) =>
+  positionals.length === 0 ? name !== "search" : positionals.includes(name),
 );
 
 await measure("this build", OWN_BUILD);
@@ -46,7 +50,11 @@ async function measure(title: string, build: URL): Promise<void> {
   const starting = BenchCluster.start({ nodes: 3, nodeFlags, build, security: FULL_SECURITY });
   await withServers([starting], async ([cluster]) => {
     await createTables(cluster!);
-    const noisy = await tenantOf(cluster!, "noisy", [TABLES.small, TABLES.large]);
+    const noisy = await tenantOf(cluster!, "noisy", [
+      TABLES.small,
+      TABLES.large,
+      `${TABLES.vectors}/index/*`,
+    ]);
     const quiet = await tenantOf(cluster!, "quiet", [TABLES.quiet]);
     try {
       await Promise.all([
@@ -108,6 +116,10 @@ async function createTables(cluster: BenchCluster): Promise<void> {
   const client = new CoveyClient({ endpoints: cluster.grpcAddresses, tls: { ca: ca! }, credentials });
   try {
     for (const [operation, input] of setUpRequests()) await client.raw(operation, input);
+    if (!positionals.includes("search")) return;
+    await client.raw("CreateTable", tableInput(TABLES.vectors, ["COSINE"]));
+    const options = { table: TABLES.vectors, ca, credentials };
+    await putOverHttp(cluster.httpAddresses, Number(values.vectors), vectorItem, options);
   } finally {
     client.close();
   }

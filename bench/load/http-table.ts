@@ -6,7 +6,7 @@ import { createTableInput, TABLE, type WireItem } from "./items.js";
 import type { Access } from "./load.js";
 import { RequestSigner } from "./request-signer.js";
 
-const BATCH_ITEMS = 25;
+export const BATCH_ITEMS = 25;
 const FILL_CONNECTIONS = 12;
 const RETRY_MS = 100;
 const ATTEMPTS_MAX = 600;

@@ -1,8 +1,9 @@
 /** The tenants' tables and the requests that they send. */
 import { createTableInput, FIRST_REVISION, itemOf, keyOf, TABLE, toWireItem } from "../load/items.js";
+import { randomVector, searchInput } from "../vectors/requests.js";
 
-/** The noisy tenant has the benchmark table and one with large items. The quiet tenant has a table of its own. */
-export const TABLES = { small: TABLE, large: "large", quiet: "quiet" } as const;
+/** The noisy tenant has the benchmark table, one with large items and one with vectors. The quiet tenant has a table of its own. */
+export const TABLES = { small: TABLE, large: "large", vectors: "vectors", quiet: "quiet" } as const;
 export const SMALL_ITEMS = 20_000;
 /** One BatchGetItem returns them all: 16 MB. */
 export const LARGE_ITEMS = 100;
@@ -43,6 +44,13 @@ export const LOADS = {
     count: SEGMENTS,
     request: (i) => ["Scan", { TableName: TABLES.small, Segment: i, TotalSegments: SEGMENTS }],
   },
+  search: {
+    count: 100,
+    request: (i) => [
+      "SearchVectors",
+      searchInput({ table: TABLES.vectors, distance: "COSINE" }, randomVector(i)),
+    ],
+  },
   batchGet: {
     count: 1,
     request: () => {
@@ -65,7 +73,7 @@ export const LOADS = {
 
 export type LoadName = keyof typeof LOADS;
 
-/** Returns the requests that create and fill the tables, other than the benchmark table. */
+/** Returns the requests that create and fill the tables, other than the benchmark table and that of vectors. */
 export function* setUpRequests(): Generator<[operation: string, input: Record<string, unknown>]> {
   for (const TableName of [TABLES.large, TABLES.quiet])
     yield ["CreateTable", { ...createTableInput, TableName }];
