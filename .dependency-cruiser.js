@@ -194,6 +194,6 @@ export default {
     tsPreCompilationDeps: true,
     doNotFollow: { path: inside("node_modules", "proto/generated") },
     // The two entry points only start programs from `cli`. Nothing imports them.
-    exclude: { path: [inside("dist", "docs"), "^node/(main|local-cluster)[.]ts$"] },
+    exclude: { path: [inside("dist", "docs", "examples/docs-search"), "^node/(main|local-cluster)[.]ts$"] },
   },
 };
