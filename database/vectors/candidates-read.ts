@@ -13,6 +13,7 @@ import { refuseDeletedSource } from "../replica/page-read.js";
 import { filtersOf, vectorIndexesOf, type VectorIndex } from "../tables/derived-data.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import { BestCandidates } from "./best-candidates.js";
+import { PAGE_BYTES } from "./code-memory.js";
 import { distanceBetween } from "./distance.js";
 import { compileFilter, encodeFilterValues, type Filter } from "./filter.js";
 import { BATCH_ROWS, type GroupRow, type GroupSource } from "./group-rows.js";
@@ -111,7 +112,7 @@ class GroupScan {
       const page = pages.next().value;
       if (page === undefined) return !group.isDropped;
       slice.measure(() => scan(page));
-      this.#workBytes += page.end / CODE_BYTES_PER_WORK;
+      this.#workBytes += PAGE_BYTES / CODE_BYTES_PER_WORK;
       if (found !== best && !(await this.#refine(found, best))) return false;
     }
   }

@@ -22,7 +22,9 @@ export class Page {
   readonly fields: DataView;
   /** The end of the last entry. */
   end = 0;
-  /** The bytes of removed entries. */
+  /** The start of the last code. */
+  codesAt = PAGE_BYTES;
+  /** The bytes of removed entries and their codes. */
   deadBytes = 0;
 
   constructor(memory: ArrayBuffer, address: number) {
@@ -66,6 +68,7 @@ export class CodeMemory {
 
   free(page: Page): void {
     page.end = page.deadBytes = 0;
+    page.codesAt = PAGE_BYTES;
     this.#free.push(page);
   }
 

@@ -1,7 +1,10 @@
 /**
  * The entries of one group: a hash table by row key, stored in pages that a search scans in order.
  *
- *     entry   header · filter values · key · code
+ *     page    entries · free space · their codes, in reverse order
+ *     entry   header · filter values · key
+ *
+ * A scan mostly waits for memory. The codes are apart from the entries, so that it does not read those that a filter skips.
  *
  * An entry is overwritten in place if its size stays the same, and otherwise appended. A page with too many removed entries is
  * emptied by appending the rest. So entries only move toward the end, and a scan that pauses between pages misses none (V4).
@@ -22,7 +25,9 @@ const ROW_BYTES = 24;
 const KEY_BYTES = 28;
 const SIZE = 30;
 const ERROR = 32;
-const HEADER_BYTES = 36;
+/** The offset of the code in the page. */
+const CODE = 36;
+const HEADER_BYTES = 38;
 
 const DEAD_BYTES_MAX = PAGE_BYTES / 4;
 const ENTRIES_PER_BUCKET_MAX = 2;
@@ -69,7 +74,7 @@ export class CodeTable {
 
   set({ key, floats, filterValues, rowBytes }: Entry): void {
     const hash = this.#options.hashOf(key);
-    const size = HEADER_BYTES + filterValues.length + key.length + this.#codeBytes;
+    const size = HEADER_BYTES + filterValues.length + key.length;
     let address = this.#find(key, hash);
     if (address === 0 || this.#sizeOf(address) !== size) {
       if (address !== 0) this.#remove(address);
@@ -143,8 +148,8 @@ export class CodeTable {
       next = at + fields.getUint16(at + SIZE, true);
       const rowBytes = fields.getUint32(at + ROW_BYTES, true);
       if (rowBytes === 0 || filter?.(bytes, at + HEADER_BYTES) === false) continue;
-      const codeAt = next - codeBytes;
-      const sum = dot(address + codeAt, codeBytes);
+
+      const sum = dot(address + fields.getUint16(at + CODE, true), codeBytes);
       const bound = bounds.of(
         sum,
         fields.getFloat64(at + SCALE, true),
@@ -152,7 +157,7 @@ export class CodeTable {
         fields.getFloat32(at + ERROR, true),
       );
       if (bound < best.limit) {
-        const key = bytes.toString("latin1", codeAt - fields.getUint16(at + KEY_BYTES, true), codeAt);
+        const key = bytes.toString("latin1", next - fields.getUint16(at + KEY_BYTES, true), next);
         best.add({ bound, rowBytes, key });
       }
     }
@@ -166,10 +171,13 @@ export class CodeTable {
   }
 
   #append(size: number): number {
-    if (this.#lastPage === undefined || this.#lastPage.end + size > PAGE_BYTES)
+    if (this.#lastPage === undefined || this.#lastPage.end + size + this.#codeBytes > this.#lastPage.codesAt)
       this.pages.add((this.#lastPage = this.#memory.allocate()));
-    this.#lastPage.end += size;
-    return this.#lastPage.address + this.#lastPage.end - size;
+    const page = this.#lastPage;
+    page.codesAt -= this.#codeBytes;
+    page.fields.setUint16(page.end + CODE, page.codesAt, true);
+    page.end += size;
+    return page.address + page.end - size;
   }
 
   #remove(address: number): void {
@@ -177,7 +185,7 @@ export class CodeTable {
     this.#unlink(address);
     this.#write(address, ROW_BYTES, 0);
     this.count--;
-    page.deadBytes += this.#sizeOf(address);
+    page.deadBytes += this.#sizeOf(address) + this.#codeBytes;
     if (page.deadBytes > DEAD_BYTES_MAX) this.#empty(page);
   }
 
@@ -187,7 +195,10 @@ export class CodeTable {
       const [at, size] = [from - page.address, this.#sizeOf(from)];
       const to = this.#append(size);
       this.#unlink(from);
-      page.bytes.copy(this.#memory.pageAt(to).bytes, to % PAGE_BYTES, at, at + size);
+      const target = this.#memory.pageAt(to);
+      page.bytes.copy(target.bytes, to - target.address, at, at + size);
+      target.fields.setUint16(to - target.address + CODE, target.codesAt, true);
+      this.#codeOf(to).set(this.#codeOf(from));
       this.#link(to);
     }
     this.pages.delete(page);
@@ -231,12 +242,13 @@ export class CodeTable {
   #keyOf(address: number): Buffer {
     const { bytes, fields } = this.#memory.pageAt(address);
     const at = address % PAGE_BYTES;
-    const end = at + this.#sizeOf(address) - this.#codeBytes;
+    const end = at + this.#sizeOf(address);
     return bytes.subarray(end - fields.getUint16(at + KEY_BYTES, true), end);
   }
 
   #codeOf(address: number): Int8Array {
-    const start = address + this.#sizeOf(address) - this.#codeBytes;
+    const page = this.#memory.pageAt(address);
+    const start = page.address + page.fields.getUint16(address - page.address + CODE, true);
     return new Int8Array(this.#memory.query.buffer, start, this.#options.dimensions);
   }
 
