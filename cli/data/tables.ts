@@ -86,6 +86,7 @@ export async function describe(session: Session, name: string, options: DataOpti
       formatVectorIndex(index, table.AttributeDefinitions),
     ]),
     ["items (estimate)", table.ItemCount ?? 0],
+    ...(table.VectorIndexes ?? []).map((index) => [`items in ${index.IndexName}`, index.ItemCount ?? 0]),
     ["size (estimate)", formatBytes(table.TableSizeBytes ?? 0)],
     ["stream", table.StreamSpecification?.StreamEnabled ? table.StreamSpecification.StreamViewType : "off"],
     ["TTL attribute", TimeToLiveDescription?.AttributeName ?? "none"],

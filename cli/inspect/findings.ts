@@ -174,7 +174,7 @@ function vectorTroubles({ name, details }: Reachable): Trouble[] {
   if (details.lacksVectorMemory !== true) return [];
   return [
     warning(
-      `The vectors that ${name} searches do not fit in its memory.`,
+      `Searches on node ${name} are slow, because its vectors do not fit in memory.`,
       `Raise vectorMemory. ${runbook("VectorMemoryFull")}`,
     ),
   ];

@@ -3,6 +3,8 @@ import { readdir, readFile } from "node:fs/promises";
 
 const DOCS = new URL("../../docs/", import.meta.url);
 const FOLDERS = ["", "concepts/", "modeling/", "runbooks/", "security/"];
+/** These pages are lists rather than prose. */
+const REFERENCES = ["admin-api.md", "commands.md", "configuration.md", "helm-values.md"];
 const CHARACTERS_MIN = 80;
 const CHARACTERS_MAX = 600;
 
@@ -11,7 +13,7 @@ export async function readPassages() {
   const passages = [];
   for (const folder of FOLDERS) {
     for (const name of await readdir(new URL(folder, DOCS))) {
-      if (!name.endsWith(".md")) continue;
+      if (!name.endsWith(".md") || REFERENCES.includes(name)) continue;
       const markdown = await readFile(new URL(folder + name, DOCS), "utf8");
       passages.push(...passagesOf(`docs/${folder}${name}`, markdown));
     }
@@ -21,7 +23,7 @@ export async function readPassages() {
 
 function* passagesOf(page, markdown) {
   const prose = markdown
-    .replace(/```[^]*?```|<!--[^]*?-->|^\|.*/gm, "")
+    .replace(/```[^]*?```|<!--[^]*?-->|^\|.*|\*\*/gm, "")
     .replace(/\[([^\]]*)\]\(.*?\)/g, "$1");
   let heading = "";
   for (const [position, block] of prose.split(/\n\s*\n|\n(?=- )/).entries()) {

@@ -12,6 +12,7 @@ import { readPassages } from "./passages.js";
 
 const TableName = "passages";
 const IndexName = "by_meaning";
+const PROMPT = "\nYour question (Ctrl+D to quit): ";
 
 const covey = await startCovey();
 const client = new DynamoDB(covey.config);
@@ -24,8 +25,11 @@ try {
   const question = process.argv.slice(2).join(" ");
   if (question !== "") await search(question);
   else {
-    console.log("Type a question, or press Ctrl+D to quit.");
-    for await (const line of createInterface({ input: process.stdin })) await search(line);
+    process.stdout.write(PROMPT);
+    for await (const line of createInterface({ input: process.stdin })) {
+      if (line.trim() !== "") await search(line);
+      process.stdout.write(PROMPT);
+    }
   }
 } finally {
   client.destroy();

@@ -290,8 +290,8 @@ const requests = {
   }),
   vectorMemoryBytes: size("256MiB", {
     range: ["0", "4GiB"],
-    summary: "Memory for searching vector indexes; a vector takes one byte per dimension, plus about 80",
-    cost: "It is used only as vectors are loaded, and comes on top of the node's other memory. Vectors that [do not fit](vectors.md#size-the-memory) are read from the store for every search, which is hundreds of times slower. With `cores`, this memory is divided among the nodes.",
+    summary: "Memory for searching vector indexes; a vector takes one byte per dimension, plus about 100",
+    cost: "It is used only as vectors are loaded, and comes on top of the node's other memory. Vectors that [do not fit](vectors.md#size-the-memory) are read from disk for every search, which is hundreds of times slower. With `cores`, this memory is divided among the nodes.",
   }),
   admissionCostMax: count(256, {
     range: [32, 1_000_000],

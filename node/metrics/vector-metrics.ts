@@ -21,7 +21,7 @@ export function registerVectorMetrics(registry: Registry, vectors: VectorCache):
   );
   counter(
     "covey_vector_searches_exact_total",
-    "Searches whose codes left over 2,048 rows or 32 MiB in doubt, so that replicas had to score rows. They are much slower.",
+    "Searches that were slow because they had to read over 2,048 rows or 32 MiB of almost equally near vectors.",
     () => counters.exactSearches,
   );
 }
