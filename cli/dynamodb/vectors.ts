@@ -13,7 +13,7 @@ export interface NeighborSearch {
   readonly index?: string | undefined;
   /** The values of an item's key, or a vector such as "[0.6, 0.8]". */
   readonly near: { readonly key: readonly string[] } | { readonly vector: string };
-  /** As `searchCondition` takes it. */
+  /** See `searchCondition` for the syntax. */
   readonly where?: string | undefined;
   readonly topK: number;
   /** The attributes to return besides the key. Default: all that the index has, except the vector. */
@@ -60,14 +60,14 @@ export async function findNeighbors(
     .slice(0, topK);
 }
 
-/** Returns the item's vector, or undefined if it has none that the index can take. */
+/** Returns the item's vector, or undefined if it is missing or invalid for this index. */
 export function vectorIn(item: Item, index: VectorIndex): AttributeValue[] | undefined {
   const list = item[index.VectorAttribute!.AttributeName!]?.L;
   const isFloat = ({ N }: AttributeValue): boolean => Number.isFinite(Math.fround(Number(N)));
   return list?.length === index.Dimensions && list?.every(isFloat) ? list : undefined;
 }
 
-/** Returns the digits of a score that are worth showing to a person. */
+/** Rounds a score to six digits for display. */
 export function formatScore(score: number): string {
   return String(Number(score.toPrecision(6)));
 }

@@ -1,5 +1,5 @@
 /**
- * The read with which a search asks one partition for its candidates (V6).
+ * Wire format for fetching search candidates from one partition (V6).
  *
  *     request  code, group, query as floats, count, timeout, 1 if it may be redirected, 1 if exact, clauses
  *     result   1 if complete, work, then for each candidate: bound as a double, row bytes, key
@@ -38,7 +38,7 @@ export interface Candidate {
 export interface Candidates {
   /** False if the time ran out. */
   readonly isComplete: boolean;
-  /** The work of the scan, in bytes of rows (V13). */
+  /** The admission cost of the scan, in bytes read (V13). */
   readonly workBytes: number;
   /** The lowest bound comes first. */
   readonly candidates: readonly Candidate[];

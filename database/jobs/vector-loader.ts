@@ -51,7 +51,7 @@ export class VectorLoader implements Job {
     const { lastChange } = group;
     try {
       while (group.isBehind(lastChange)) await step(() => group.advance(source));
-      // A small `HASH` value takes a whole page, and one read loads it again.
+      // Drop small groups: each wastes most of a page, and reloading it takes only one read.
       if (source.index.partition.length > 0 && (group.codes?.count ?? 0) < BATCH_ROWS) vectors.drop(group);
       else await vectors.slice.run(() => vectors.checkCenter(group, source));
     } catch (error) {

@@ -8,7 +8,7 @@ export const DIMENSIONS_MAX = 4_096;
 /** A write checks its vector and then builds a row for each index, so the conversion is shared. */
 const CONVERTED = new WeakMap<readonly AttributeValue[], Float32Array>();
 
-/** Returns the floats, which must not be modified, or the position of the first element that is not a number within a float's range. */
+/** Converts a list to floats, or returns the index of the first invalid element. The array is cached, so do not modify it. */
 export function floatsOfList(list: readonly AttributeValue[]): Float32Array | number {
   let floats = CONVERTED.get(list);
   if (floats !== undefined) return floats;

@@ -42,7 +42,7 @@ export function globalIndexRow(
     : indexRow(table, index, key, indexed);
 }
 
-/** Without a `HASH` attribute, the item's whole key places the row, so that a large item collection is spread too (V2). */
+/** Without a `HASH` attribute, we hash the item's whole key, so that a large item collection spreads over partitions (V2). */
 function spreadByItem({ partitionKey, sortKey }: ItemAddress): Pick<ItemAddress, "token" | "partitionKey"> {
   return { token: tokenOf(Buffer.concat([partitionKey, sortKey])), partitionKey: new Uint8Array(0) };
 }

@@ -22,7 +22,7 @@ import type { VectorCache } from "./vector-cache.js";
 
 /** How long a search waits for a load before it tries another replica (V11). */
 const LOAD_WAIT_MS = 100;
-/** Scanning this many bytes of codes counts like reading one byte of rows (V13). */
+/** Admission charges one byte read for this many bytes of scanned codes (V13). */
 const CODE_BYTES_PER_WORK = 64;
 
 export interface CandidateServices {
@@ -46,7 +46,7 @@ export async function readCandidates(
   const { group: prefix } = request;
   const index = vectorIndexAt(services.tables, prefix);
   const result = index && (await new GroupScan(request, { view, index, prefix }, services).run());
-  // This also fails if the store has, so that memory alone never serves a read (M5).
+  // This read throws if the store has failed, so we never serve a search from memory alone (M5).
   refuseDeletedSource({ gte: prefix }, await view.get(statisticsKey(tableIdOfItemKey(prefix))));
   if (result !== undefined) return result;
   throw new CoveyError("ServiceUnavailable", "this node has not learned of the index yet");

@@ -4,7 +4,7 @@
  *     page    entries · free space · their codes, in reverse order
  *     entry   header · filter values · key
  *
- * A scan mostly waits for memory. The codes are apart from the entries, so that it does not read those that a filter skips.
+ * Scans are memory-bound. Codes are stored separately, so that a filtered scan touches only those of matching entries.
  *
  * An entry is overwritten in place if its size stays the same, and otherwise appended. A page with too many removed entries is
  * emptied by appending the rest. So entries only move toward the end, and a scan that pauses between pages misses none (V4).
@@ -102,7 +102,7 @@ export class CodeTable {
     if (address !== 0) this.#remove(address);
   }
 
-  /** Returns the pages to the memory. The table cannot be used afterwards. */
+  /** Frees all pages. The table cannot be used afterwards. */
   free(): void {
     for (const page of this.pages) this.#memory.free(page);
     this.pages.clear();

@@ -1,6 +1,6 @@
 /**
  * Applies a search's condition to the entries of a code table (V5). An entry has its filter values in the encoding of keys, whose
- * bytes sort like the values, so the result is exact. Each value follows its length in two bytes, which is 0 if it is missing.
+ * bytes sort like the values, so the result is exact. Each value has a two-byte length prefix; 0 means missing.
  */
 import { ByteWriter } from "../../core/byte-writer.js";
 import { compareBytes } from "../../core/bytes.js";
@@ -71,7 +71,7 @@ export function compileFilter(attributes: readonly KeyAttribute[], condition: Co
   }
 }
 
-/** Returns a filter that takes the position of one value. */
+/** Compiles one predicate. The result tests the single encoded value at the given offset. */
 function testOf(predicate: Condition, values: Uint8Array[]): Filter {
   const [first, second] = values;
   if (predicate.kind === "comparison") {

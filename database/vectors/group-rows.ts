@@ -9,13 +9,13 @@ import type { VectorIndex } from "../tables/derived-data.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import { decodeVectorRow, type VectorRow } from "./distance.js";
 
-/** A row may have 400 KB, so batches are short, and a node holds only a few at a time. */
+/** A row can be 400 KB, so we limit both the batch size and the number of batches in memory. */
 export const BATCH_ROWS = 32;
 const BATCHES_MAX = 8;
 
 /** A group, and the view through which to read it. */
 export interface GroupSource {
-  /** The replica's whole view, whose range follows a split. */
+  /** The replica's unfiltered view. Its range changes when the partition splits. */
   readonly view: PartitionView;
   readonly index: VectorIndex;
   /** The key prefix of the group's rows. */

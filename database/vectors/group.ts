@@ -1,5 +1,5 @@
 /**
- * Keeps the codes of one group equal to its rows (V4). A write only marks its key as changed. One batch at a time, the group
+ * Keeps the codes of one group in sync with its rows (V4). A write only marks its key as changed. One batch at a time, the group
  * first loads all rows, and then reads the changed ones again, so an older row never replaces a newer one.
  */
 import { bytesToMapKey } from "../../core/bytes.js";
@@ -40,7 +40,7 @@ export class Group {
   lastChange = 0;
   readonly #context: GroupContext;
   readonly #index: VectorIndex;
-  /** The key from which the load goes on. Undefined once it is complete. */
+  /** The key at which loading resumes. Undefined once it is complete. */
   #loadFrom: Uint8Array | undefined;
   /** The keys of changed rows, each with the number of its oldest change that the codes may lack. The lowest comes first. */
   readonly #changed = new Map<string, number>();
@@ -94,7 +94,7 @@ export class Group {
     return (this.#advancing ??= this.#advance(source).finally(() => (this.#advancing = undefined)));
   }
 
-  /** If the vectors are so far from the center that the group should be loaded again, returns the keys of a sample (V3). */
+  /** Checks whether the vectors have drifted from the center. If so, returns sample keys to compute a new one from (V3). */
   sampleIfOffCenter(): readonly string[] | undefined {
     const { codes, lastChange } = this;
     if (codes === undefined || codes.count < BATCH_ROWS || this.isDropped) return undefined;

@@ -42,14 +42,14 @@ export class Quantizer {
     );
   }
 
-  /** Writes the vector's code to `code`. */
+  /** Quantizes the vector to 8-bit integers in `code`. */
   encode(floats: Float32Array, code: Int8Array): Rounding {
     return this.#round(floats, 1, CODE_MAX, code);
   }
 
   /** Writes the rounded query to `rounded`. */
   prepare(query: Float32Array, rounded: Int16Array): Bounds {
-    // All distances are 1 then, and a lower bound would make the search read every row.
+    // A zero query has cosine distance 1 to everything. A looser bound would make the search read every row.
     if (this.#factorOf(query) === 0) return { of: () => 1 };
     const isProduct = this.#distance === "DOT_PRODUCT";
     const rounding = this.#round(query, isProduct ? 0 : 1, QUERY_MAX, rounded);

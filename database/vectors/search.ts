@@ -29,7 +29,7 @@ const ROWS_MAX = 2_048;
 const ROWS_BYTES_MAX = 32 * MEBIBYTE;
 const BATCH_BYTES_MAX = 4 * MEBIBYTE;
 const RESULT_BYTES_MAX = 16 * MEBIBYTE;
-/** Asking a partition counts like reading this many bytes (V13). */
+/** The admission cost of one request to a partition, in bytes read (V13). */
 const PARTITION_WORK_BYTES = 4_096;
 /** A replica gets this part of the remaining time, so that its reply can still say why it failed. */
 const SCAN_TIME_PART = 0.8;
@@ -144,7 +144,7 @@ export class Search {
     return !this.#isExact && (this.#read.size >= ROWS_MAX || this.#readBytes >= ROWS_BYTES_MAX);
   }
 
-  /** Takes as many rows as were read so far, and at least `topK`, so that there are few rounds. */
+  /** Batches start at `topK` rows and then double the total read, to keep the number of rounds low. */
   #takeBatch(): { rows: Map<PartitionId, string[]>; remainders: Map<PartitionId, Remainder> } {
     const rows = new Map<PartitionId, string[]>();
     const remainders = new Map<PartitionId, Remainder>();
@@ -217,7 +217,7 @@ export class Search {
       work.readBytes += row.json.length;
       await this.#plan.slice.run(() => this.#score(names[i]!, row.json));
     }
-    // A row is gone if its item was just deleted, but also if the whole index was.
+    // A missing row may mean that the whole index was deleted, so check that it still exists.
     if (rows.includes(undefined)) await this.#ask(partition, 0);
     if (rows.length < names.length) await this.#readRows(partition, names.slice(rows.length));
   }

@@ -20,7 +20,7 @@ const IDLE_MS = 60_000;
 const UNFIT_MAX = 4_096;
 /** No group is loaded ahead of a search once this part of the memory is used. */
 const PRELOAD_PART = 0.9;
-/** A load may fill only this part, so that the groups which are in use can still follow their writes. */
+/** Loads stop at this fraction of the limit, which leaves room for loaded groups to grow. */
 const LOAD_PART = 0.97;
 
 export interface VectorCacheOptions {
@@ -68,7 +68,7 @@ export class VectorCache {
     return [...this.#groups.values()];
   }
 
-  /** Whether a search has lately had to read rows, because their group did not fit. */
+  /** Whether a search recently had to read rows, because their group did not fit. */
   get isTooSmall(): boolean {
     return this.#options.clock.monotonicMs() < this.#rowScanMs + 10 * IDLE_MS;
   }
@@ -107,7 +107,7 @@ export class VectorCache {
     else this.#reserve(next, 0);
   }
 
-  /** Call this with every write of the store, once it is readable and before anyone else learns that. */
+  /** Call this with every write of the store, once it is readable and before the writer resumes. */
   written(mutations: readonly (Effect & { readonly family: number })[]): void {
     if (this.#groups.size === 0) return;
     for (const { family, key, value, end } of mutations) {

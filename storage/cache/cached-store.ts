@@ -13,7 +13,7 @@ export class CachedStore implements Store {
    * `cache.stop()`.
    */
   readonly cache: RowCache;
-  /** Called with each write once it is readable, before its caller learns that. For caches of higher layers. */
+  /** Lets other caches track writes. Called when a write is readable, before the writer resumes. */
   onWritten: ((mutations: readonly Mutation[]) => void) | undefined;
   readonly #store: Store;
 

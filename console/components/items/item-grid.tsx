@@ -11,7 +11,7 @@ import { isVector, namesIn, preview, valueIn } from "./values.js";
 /** Items can have thousands of attributes, and a browser cannot draw that many columns. */
 const COLUMNS_MAX = 30;
 const CELL_LENGTH = 48;
-/** The digits of a vector tell a reader little, so they get less room. */
+/** Vectors are truncated sooner than other values, because nobody reads their digits. */
 const VECTOR_LENGTH = 16;
 
 export interface Selection {

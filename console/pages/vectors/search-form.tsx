@@ -17,7 +17,7 @@ interface Props {
 }
 
 export function SearchForm({ table, current, onRun }: Props) {
-  // When the address changes, such as with the Back button, it replaces what was typed.
+  // Reset the form when the URL changes, for example after the Back button.
   const [edited, setEdited] = useState({ from: current, draft: current });
   const draft = edited.from === current ? edited.draft : current;
   const change = (changes: AddressParameters): void =>

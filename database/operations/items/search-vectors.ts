@@ -35,7 +35,7 @@ interface SearchVectorsRequest extends ExpressionMembers {
 }
 
 const TOP_K_MAX = 100;
-/** Formatting a float counts like reading this many bytes (V13). */
+/** The admission cost of formatting one float, in bytes read (V13). */
 const FLOAT_WORK_BYTES = 64;
 const PARAMETERS: ExpressionParameters = {
   expressions: ["ProjectionExpression", "SearchConditionExpression"],
