@@ -8,6 +8,10 @@ import type { Group } from "../vectors/group.js";
 import type { VectorCache } from "../vectors/vector-cache.js";
 import type { Attempt, Job, JobContext, Task } from "./runner/job.js";
 
+/** Loading can take minutes, so it has its own task. Otherwise it would delay the updates of loaded groups. */
+const LOADS: Task = { id: "loads", partition: 0 };
+const UPDATES: Task = { id: "updates", partition: 0 };
+
 export interface VectorLoaderOptions extends JobContext {
   readonly vectors: VectorCache;
 }
@@ -17,7 +21,7 @@ export class VectorLoader implements Job {
   readonly owner = "anyNode";
   readonly pollMs = 500;
   readonly jitter = false;
-  readonly concurrency = 1;
+  readonly concurrency = 2;
   readonly retry = "nextPoll";
   readonly #options: VectorLoaderOptions;
   /** The indexes to load, as of one generation of the catalog. */
@@ -30,16 +34,16 @@ export class VectorLoader implements Job {
 
   find(): readonly Task[] {
     const hasWork = this.#indexes().length > 0 || this.#options.vectors.usedBytes > 0;
-    return hasWork ? [{ id: "this node", partition: 0 }] : [];
+    return hasWork ? [LOADS, UPDATES] : [];
   }
 
-  async run(_task: Task, attempt: Attempt): Promise<void> {
+  async run(task: Task, attempt: Attempt): Promise<void> {
     const { local, vectors } = this.#options;
-    for (const wanted of this.#indexes())
+    for (const wanted of task === LOADS ? this.#indexes() : [])
       await vectors.slice.run(() => {
         for (const { view } of local.localPartitions()) vectors.preload({ ...wanted, view });
       });
-    for (const group of vectors.groups()) {
+    for (const group of vectors.groups().filter(({ isLoading }) => isLoading === (task === LOADS))) {
       const source = await vectors.slice.run(() => this.#sourceOf(group));
       if (source === undefined) vectors.drop(group);
       else if (!attempt.signal.aborted) await this.#update(group, source, attempt);

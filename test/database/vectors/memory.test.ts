@@ -5,7 +5,7 @@ import { RecordKind } from "../../../core/record-kind.js";
 import { isForeign } from "../../../database/replica/own-rows.js";
 import { PAGE_BYTES } from "../../../database/vectors/code-memory.js";
 import { runFor, runThrough } from "../../support/run-clock.js";
-import { vectorIndex } from "../../support/vectors.js";
+import { vectorIndex, vectorTable } from "../../support/vectors.js";
 import { inTenant, VectorNode } from "./vector-node.js";
 
 const INDEX = vectorIndex("near", "EUCLIDEAN", ["color"], 8);
@@ -235,4 +235,19 @@ describe("the memory for vectors", () => {
     await runFor(node.clock, 2_000);
     expect(node.vectors.groups()[0]!.isLoading).toBe(false);
   });
+});
+
+it("updates a loaded group while another group is still loading", async () => {
+  const node = await VectorNode.with(INDEX, ONE);
+  await runJobs(node);
+  const [loaded] = node.vectors.groups();
+  let finishLoad = (): void => undefined;
+  duringNext(node, "scan", () => new Promise<void>((resolve) => (finishLoad = resolve)));
+  await node.run("CreateTable", vectorTable("Other", [INDEX]));
+  await runFor(node.clock, 1_000);
+  await node.fill(3);
+  await runFor(node.clock, 1_000);
+  const [loading, count] = [node.vectors.groups().map(({ isLoading }) => isLoading), loaded!.codes?.count];
+  finishLoad();
+  expect([loading, count]).toEqual([[false, true], 3]);
 });
