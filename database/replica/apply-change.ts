@@ -16,13 +16,13 @@ import { sizeOfStored } from "../records/stored-item.js";
 import { encodeStreamRecordHead } from "../records/stream-record.js";
 import { changedTableRecord, withDerivedList, type StatsChange } from "../records/table-statistics-record.js";
 import { sealItemEffects } from "../sealing/sealed-item.js";
-import { isVectorIndex, type TableStream } from "../tables/derived-data.js";
+import type { TableStream } from "../tables/derived-data.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import type { ChangeRows } from "./change-rows.js";
 import type { AdoptedDerivedData } from "./derived-list.js";
 import { checkEntrySize } from "./entry-size.js";
 import { placeRows, type DerivedIndex } from "./index-kinds.js";
-import { rowEffects, rowUnits, vectorWriteBytes, type IndexedItem } from "./index-row.js";
+import { rowEffects, type IndexedItem } from "./index-row.js";
 import { localIndexChanges } from "./local-indexes.js";
 import type { OutboxBound } from "./outbox-bound.js";
 
@@ -178,9 +178,7 @@ function addIndexRows(
     const rows = rowEffects(old, made);
     if (rows.length === 0) continue;
     effects.push(...placeRows(kind, context.position, rows));
-    if (isVectorIndex(index))
-      units.push({ indexId: index.id, units: 0, vectorBytes: vectorWriteBytes(old, made) });
-    else if (kind.placement === "fed") units.push({ indexId: index.id, units: rowUnits(old, made) });
+    if (kind.unitsOf !== undefined) units.push(kind.unitsOf(index, old, made));
   }
   return units;
 }

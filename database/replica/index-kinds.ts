@@ -6,10 +6,12 @@ import { attributeOf, type Item } from "../../core/items/attribute-value.js";
 import type { Position } from "../../core/position.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { Effect } from "../../replication/machine.js";
+import type { IndexUnits } from "../commands/write-result.js";
 import { expiryKey, outboxKey } from "../records/derived-key.js";
 import type { ItemAddress } from "../records/record-key.js";
 import {
   changeGlobalIndex,
+  isVectorIndex,
   type DerivedData,
   type Expiry,
   type GlobalIndex,
@@ -17,7 +19,7 @@ import {
 } from "../tables/derived-data.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { globalIndexRow } from "./global-indexes.js";
-import type { IndexedItem, IndexRow } from "./index-row.js";
+import { rowUnits, vectorWriteBytes, type IndexedItem, type IndexRow } from "./index-row.js";
 
 const NO_BYTES = new Uint8Array(0);
 /** Exclusive upper bound on expiry times, which are stored in 5 bytes of the key. */
@@ -49,6 +51,8 @@ interface IndexKind<Index extends Definition = Definition> {
   remove(derived: DerivedData, index: Index): DerivedData;
   /** Returns the item's row, unencrypted, or undefined if the item is not in the index. */
   rowOf(index: Index, owner: RowOwner, item: IndexedItem): IndexRow | undefined;
+  /** Returns the capacity that a change of a row consumes. Absent if it is free. */
+  unitsOf?(index: Index, old: IndexRow | undefined, made: IndexRow | undefined): IndexUnits;
 }
 
 const GLOBAL: IndexKind<GlobalIndex> = {
@@ -61,6 +65,10 @@ const GLOBAL: IndexKind<GlobalIndex> = {
     globalIndexes: derived.globalIndexes.filter((index) => index.id !== id),
   }),
   rowOf: (index, { table, address }, item) => globalIndexRow(table, index, address, item),
+  unitsOf: (index, old, made) =>
+    isVectorIndex(index)
+      ? { indexId: index.id, units: 0, vectorBytes: vectorWriteBytes(old, made) }
+      : { indexId: index.id, units: rowUnits(old, made) },
 };
 
 const EXPIRY: IndexKind<Expiry> = {
