@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { SystemClock } from "../../core/system.js";
 import { coreContention } from "../../node/core-contention.js";
-import { ManualClock } from "../support/single-node.js";
+import { ManualClock } from "../support/manual-clock.js";
 
 test("the CPU contention factor compares the time spent waiting for a core with the time spent running, since the last sample", () => {
   const clock = new ManualClock();

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { AgreedTime } from "../../replication/agreed-time.js";
-import { ManualClock } from "../support/single-node.js";
+import { ManualClock } from "../support/manual-clock.js";
 
 it("a node knows each peer's clock offset, however long ago the peer last reported its time", () => {
   const clock = new ManualClock();

@@ -1,6 +1,6 @@
 /** Advances a manual clock while a test waits for background work. */
 import { setImmediate } from "node:timers/promises";
-import type { ManualClock } from "./single-node.js";
+import type { ManualClock } from "./manual-clock.js";
 
 const STEP_MS = 100;
 const VIRTUAL_MS_MAX = 600_000;

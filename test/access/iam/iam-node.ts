@@ -11,7 +11,8 @@ import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { CoveyError } from "../../../core/errors.js";
 import type { SystemGroup } from "../../../replication/system-group/system-group.js";
-import { LocalSystemGroup, ManualClock } from "../../support/single-node.js";
+import { LocalSystemGroup } from "../../support/local-partitions.js";
+import { ManualClock } from "../../support/manual-clock.js";
 
 export const ARN = "arn:aws:iam::000000000000";
 export const SECRET = new ClusterSecret();

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { IdentityCatalog } from "../../../access/identities/identity-catalog.js";
-import { LocalSystemGroup } from "../../support/single-node.js";
+import { LocalSystemGroup } from "../../support/local-partitions.js";
 
 const USER = {
   kind: "User",

@@ -4,7 +4,7 @@ import { ApiClient } from "../../../cli/controller/kubernetes/api-client.js";
 import { Lease } from "../../../cli/controller/kubernetes/lease.js";
 import { Workload } from "../../../cli/controller/kubernetes/workload.js";
 import { KubernetesApi } from "../../support/kubernetes-api.js";
-import { ManualClock } from "../../support/single-node.js";
+import { ManualClock } from "../../support/manual-clock.js";
 
 const metadata = (name: string, more = {}): object => ({ name, uid: name, resourceVersion: "7", ...more });
 

@@ -9,7 +9,7 @@ import type { StartProblem } from "../../../core/start-error.js";
 import { createLogger } from "../../../node/logging.js";
 import { newCoreDirectory } from "../../../storage/directory/core-directories.js";
 import { TemporaryDirectory } from "../../support/guard.js";
-import { ManualClock } from "../../support/single-node.js";
+import { ManualClock } from "../../support/manual-clock.js";
 
 const { children, removeIfRetired } = vi.hoisted(() => ({
   children: [] as { state: NodeState; end(exit: Exit): void }[],

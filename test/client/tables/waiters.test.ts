@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { CoveyError, WaiterTimeoutError } from "../../../client/index.js";
 import { indexActive, waitFor } from "../../../client/tables/waiters.js";
-import { ManualClock } from "../../support/single-node.js";
+import { ManualClock } from "../../support/manual-clock.js";
 import { NEVER, ScriptedCluster } from "../scripted-cluster.js";
 
 const cluster = new ScriptedCluster();

@@ -5,7 +5,7 @@ import { Splits, type SplitsOptions } from "../../../cluster/topology/splits.js"
 import type { TopologyReport } from "../../../cluster/topology/topology-report.js";
 import type { Topology } from "../../../ring/topology.js";
 import { changed, topologyOf } from "../../ring/topologies.js";
-import { ManualClock } from "../../support/single-node.js";
+import { ManualClock } from "../../support/manual-clock.js";
 
 const HOUR_MS = 3_600_000;
 const started = changed(topologyOf(["a", "b", "c"], { partitionCount: 2 }), { kind: "startSplit" });

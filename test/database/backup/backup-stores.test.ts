@@ -7,8 +7,9 @@ import { DamagedObjectError, OBJECT_BYTES_MAX } from "../../../core/object-store
 import { ArchiveKeys, NO_SECRET } from "../../../database/backup/store/archive-keys.js";
 import type { BackupStore } from "../../../database/backup/store/backup-store.js";
 import { BackupStores, type BackupStoresOptions } from "../../../database/backup/store/backup-stores.js";
+import { LocalSystemGroup } from "../../support/local-partitions.js";
+import { ManualClock } from "../../support/manual-clock.js";
 import { INLINE_COMPRESSION, MemoryObjectStore } from "../../support/memory-objects.js";
-import { LocalSystemGroup, ManualClock } from "../../support/single-node.js";
 
 const NEVER = new AbortController().signal;
 const TEXT = "a confidential line\n".repeat(50);

@@ -5,7 +5,7 @@ import { SeededRandom } from "../../../core/random.js";
 import { GrantExchange } from "../../../database/capacity/grant-exchange.js";
 import type { Limit } from "../../../database/capacity/limits.js";
 import type { ControlMessage } from "../../../replication/messages.js";
-import { ManualClock } from "../../support/single-node.js";
+import { ManualClock } from "../../support/manual-clock.js";
 
 const STEP_MS = 2;
 

@@ -9,7 +9,8 @@ import { itemKey } from "../../../database/records/record-key.js";
 import { recordKey } from "../../../database/records/transaction-record.js";
 import { addressOfKey } from "../../../database/tables/table-key.js";
 import { lockKey } from "../../../replication/log/locks.js";
-import { SingleNode, WHOLE_RANGE } from "../../support/single-node.js";
+import { WHOLE_RANGE } from "../../support/local-partitions.js";
+import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
 
 const attempt = { nodeId: "n", series: 1, number: 1 };

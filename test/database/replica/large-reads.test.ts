@@ -2,8 +2,9 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { ValueKey } from "../../../access/sealing/value-key.js";
 import { TimeSlice } from "../../../replication/time-slice.js";
+import { ManualClock } from "../../support/manual-clock.js";
 import { MemoryStore } from "../../support/memory-store.js";
-import { ManualClock, SingleNode } from "../../support/single-node.js";
+import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
 
 const TableName = "Things";

@@ -21,7 +21,8 @@ import { skipLostNumbers } from "../../../database/tables/lost-numbers.js";
 import { TableCatalog, type TableLookup } from "../../../database/tables/table-catalog.js";
 import { addressOfKey } from "../../../database/tables/table-key.js";
 import { ROOMY_CACHE_BYTES } from "../../support/cache-budgets.js";
-import { SingleNode, WHOLE_RANGE } from "../../support/single-node.js";
+import { WHOLE_RANGE } from "../../support/local-partitions.js";
+import { SingleNode } from "../../support/single-node.js";
 import { createTable, tableRequest } from "../../support/tables.js";
 
 const TableName = "Things";

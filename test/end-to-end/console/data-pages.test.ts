@@ -120,7 +120,8 @@ describe.each([
       Projection: { ProjectionType: "ALL" },
     };
     const items = MESSAGES.map(({ room, n, text }) => ({ room, n, text, embedding: vectorOf(n) }));
-    await tableWith(covey, ["notes", "room:S n:N", { request: { VectorIndexes: [index] } }], items);
+    const request = { VectorIndexes: [index], Tags: [{ Key: "covey:indexes", Value: "synchronous" }] };
+    await tableWith(covey, ["notes", "room:S n:N", { request }], items);
     const page = await covey.open("/items?table=notes");
     const found = async (count: number) => {
       await page.getByText(`${count} items, the nearest first`).waitFor();

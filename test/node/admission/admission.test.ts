@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { CoveyError } from "../../../core/errors.js";
 import { Admission, type AdmissionRequest, type Ticket } from "../../../node/admission/admission.js";
-import { ManualClock } from "../../support/single-node.js";
+import { ManualClock } from "../../support/manual-clock.js";
 
 const MEGABYTE = 1024 * 1024;
 

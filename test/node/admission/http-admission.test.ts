@@ -2,7 +2,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import type { Credentials } from "../../../core/signature.js";
 import { Admission } from "../../../node/admission/admission.js";
-import { ManualClock } from "../../support/single-node.js";
+import { ManualClock } from "../../support/manual-clock.js";
 import { Endpoint } from "../http/endpoint.js";
 import { RawClient } from "../http/raw-client.js";
 import { SteppedClock } from "../http/stepped-clock.js";

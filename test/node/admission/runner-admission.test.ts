@@ -7,8 +7,9 @@ import { MemoryAccount } from "../../../node/memory/memory-account.js";
 import { createLogger } from "../../../node/logging.js";
 import { OperationRunner, type OperationRunnerOptions } from "../../../node/operation-runner.js";
 import { CpuBudget } from "../../../node/security/cpu-budget.js";
+import { ManualClock } from "../../support/manual-clock.js";
 import { alice, ALICE } from "../../support/policies.js";
-import { ManualClock, SingleNode } from "../../support/single-node.js";
+import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
 
 const TableName = "Things";

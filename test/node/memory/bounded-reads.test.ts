@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from "vitest";
 import { BoundedReads } from "../../../node/memory/bounded-reads.js";
 import { MemoryShare } from "../../../node/memory/memory-share.js";
-import { ManualClock } from "../../support/single-node.js";
+import { ManualClock } from "../../support/manual-clock.js";
 
 const MEBIBYTE = 1024 * 1024;
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { EpochGossip } from "../../../node/runtime/epoch-gossip.js";
-import { ManualClock } from "../../support/single-node.js";
+import { ManualClock } from "../../support/manual-clock.js";
 
 test("in a burst of topology changes, a node gossips only the first and last version numbers, and none after it stops", () => {
   const clock = new ManualClock();

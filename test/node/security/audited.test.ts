@@ -3,7 +3,7 @@ import { AuditLog } from "../../../access/audit-log.js";
 import { operationNamed, OPERATIONS } from "../../../database/operations/index.js";
 import type { Shape } from "../../../database/validation/shape.js";
 import { audited } from "../../../node/security/auth-context.js";
-import { ManualClock } from "../../support/single-node.js";
+import { ManualClock } from "../../support/manual-clock.js";
 import { TestGate } from "./gate/test-gate.js";
 
 async function eventOf(operation: string, input: object, response = {}) {

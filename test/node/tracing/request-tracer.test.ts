@@ -2,7 +2,7 @@ import { ROOT_CONTEXT, SpanKind, trace, type Span, type Tracer } from "@opentele
 import { describe, expect, it } from "vitest";
 import { createLogger } from "../../../node/logging.js";
 import { RequestTracer } from "../../../node/tracing/request-tracer.js";
-import { ManualClock } from "../../support/single-node.js";
+import { ManualClock } from "../../support/manual-clock.js";
 
 const clock = new ManualClock();
 const CLIENT = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";

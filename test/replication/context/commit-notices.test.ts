@@ -4,7 +4,7 @@ import { SYSTEM_PARTITION } from "../../../core/ids.js";
 import type { Accept } from "../../../replication/consensus/messages.js";
 import { CommitNotices } from "../../../replication/context/commit-notices.js";
 import type { Transport } from "../../../replication/transport.js";
-import { ManualClock } from "../../support/single-node.js";
+import { ManualClock } from "../../support/manual-clock.js";
 
 const WAIT_MS = 50;
 let clock: ManualClock;

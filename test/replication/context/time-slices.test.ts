@@ -5,7 +5,7 @@ import type { Wakeable } from "../../../replication/context/turn.js";
 import { DEFAULT_REPLICATION_SETTINGS } from "../../../replication/settings.js";
 import { TIME_SLICE_MS } from "../../../replication/time-slice.js";
 import type { CachedStore } from "../../../storage/cache/cached-store.js";
-import { ManualClock } from "../../support/single-node.js";
+import { ManualClock } from "../../support/manual-clock.js";
 import { done, Leader, results } from "../partition/lone-leader.js";
 
 test("a leader stops executing writes when its time slice ends, and continues in order in the next event loop iteration", async () => {

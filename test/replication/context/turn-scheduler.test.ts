@@ -2,7 +2,7 @@ import { expect, test, vi } from "vitest";
 import { TurnScheduler } from "../../../replication/context/turn-scheduler.js";
 import { DEFAULT_REPLICATION_SETTINGS } from "../../../replication/settings.js";
 import type { CachedStore } from "../../../storage/cache/cached-store.js";
-import { ManualClock } from "../../support/single-node.js";
+import { ManualClock } from "../../support/manual-clock.js";
 
 test("replication work that was queued behind a disk write runs before that write's acknowledgments are sent", async () => {
   const clock = new ManualClock();

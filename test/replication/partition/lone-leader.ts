@@ -18,9 +18,9 @@ import {
   RegisterMachine,
   type RegisterCommand,
 } from "../../simulator/log/register-machine.js";
+import { WHOLE_RANGE } from "../../support/local-partitions.js";
 import { writeRequest } from "./write-request.js";
 import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
-import { WHOLE_RANGE } from "../../support/single-node.js";
 
 /** A write pipeline on top of a real single-voter replica. The test controls when its disk and store make progress. */
 export class Leader {

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from "vitest";
 import { CoveyError } from "../../../core/errors.js";
 import { Freshness } from "../../../replication/system-group/freshness.js";
-import { ManualClock } from "../../support/single-node.js";
+import { ManualClock } from "../../support/manual-clock.js";
 
 let clock: ManualClock;
 let freshness: Freshness;

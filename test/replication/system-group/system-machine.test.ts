@@ -10,8 +10,8 @@ import {
   SystemMachine,
 } from "../../../replication/system-group/system-machine.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
+import { WHOLE_RANGE } from "../../support/local-partitions.js";
 import { MemoryStore } from "../../support/memory-store.js";
-import { WHOLE_RANGE } from "../../support/single-node.js";
 
 /** Runs the state machine on a store, with a counter in place of the log. */
 class SystemGroupByHand {

@@ -3,8 +3,9 @@ import { onTestFinished } from "vitest";
 import type { BackupDependencies } from "../../../../database/backup/backup-services.js";
 import { readPoint } from "../../../../database/backup/objects/read-point.js";
 import type { RequestContext } from "../../../../database/database.js";
+import { unevenMap } from "../../../support/local-partitions.js";
 import { runFor, runThrough, runUntil } from "../../../support/run-clock.js";
-import { SingleNode, unevenMap } from "../../../support/single-node.js";
+import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
 export const TableName = "Orders";

@@ -1,8 +1,9 @@
 /** A node with running jobs, for the tests of restores and imports. */
 import { onTestFinished } from "vitest";
 import type { Item } from "../../../../core/items/attribute-value.js";
+import { unevenMap } from "../../../support/local-partitions.js";
 import { runThrough, runUntil } from "../../../support/run-clock.js";
-import { SingleNode, unevenMap } from "../../../support/single-node.js";
+import { SingleNode } from "../../../support/single-node.js";
 
 export class LoadingNode extends SingleNode {
   constructor(options: ConstructorParameters<typeof SingleNode>[0] = {}) {

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { beforeEach, describe, expect, it } from "vitest";
-import { SingleNode, unevenMap } from "../../../support/single-node.js";
+import { unevenMap } from "../../../support/local-partitions.js";
+import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
 const ITEMS = 60;

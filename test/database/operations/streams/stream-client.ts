@@ -8,7 +8,8 @@ import {
   type GetRecordsCommandOutput,
 } from "@aws-sdk/client-dynamodb-streams";
 import { Endpoint } from "../../../node/http/endpoint.js";
-import { SingleNode, unevenMap } from "../../../support/single-node.js";
+import { unevenMap } from "../../../support/local-partitions.js";
+import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
 export const HOUR_MS = 60 * 60 * 1000;

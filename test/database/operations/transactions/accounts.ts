@@ -6,8 +6,9 @@ import { onTestFinished, vi } from "vitest";
 import { decodeCommand } from "../../../../database/commands/write-command.js";
 import { collectionKey } from "../../../../database/records/record-key.js";
 import { collectionOf } from "../../../../database/tables/table-key.js";
+import { unevenMap } from "../../../support/local-partitions.js";
 import { SdkNode } from "../../../support/sdk-node.js";
-import { SingleNode, unevenMap } from "../../../support/single-node.js";
+import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
 export const TableName = "Accounts";

@@ -3,8 +3,8 @@ import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { Expirer } from "../../../../database/jobs/expirer.js";
 import { JobRunner } from "../../../../database/jobs/runner/job-runner.js";
 import { derivedDataOf, withDerivedData } from "../../../../database/tables/derived-data.js";
+import { ManualClock } from "../../../support/manual-clock.js";
 import { SdkNode } from "../../../support/sdk-node.js";
-import { ManualClock } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 import { StreamClient } from "../streams/stream-client.js";
 import {

@@ -6,7 +6,8 @@ import { beforeEach, describe, expect, it } from "vitest";
 import { CoveyError, unknownOutcome } from "../../../../core/errors.js";
 import { tokenOf } from "../../../../core/token.js";
 import type { RequestContext } from "../../../../database/database.js";
-import { unevenMap, SingleNode } from "../../../support/single-node.js";
+import { unevenMap } from "../../../support/local-partitions.js";
+import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
 const TableName = "Accounts";

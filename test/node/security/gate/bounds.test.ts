@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { FailureCounts } from "../../../../access/signatures/failure-counts.js";
 import { SharedRefresh } from "../../../../access/signatures/shared-refresh.js";
 import { AuditFile } from "../../../../node/security/audit-file.js";
-import { ManualClock } from "../../../support/single-node.js";
+import { ManualClock } from "../../../support/manual-clock.js";
 import { turns } from "../../http/raw-client.js";
 import { TestGate } from "./test-gate.js";
 

@@ -12,8 +12,9 @@ import type { BackupStore } from "../../../../database/backup/store/backup-store
 import { BackupStores } from "../../../../database/backup/store/backup-stores.js";
 import { InvariantViolation } from "../../../checkers/violation.js";
 import { backupDependencies } from "../../../support/backup-dependencies.js";
+import { LocalSystemGroup } from "../../../support/local-partitions.js";
+import { ManualClock } from "../../../support/manual-clock.js";
 import { MemoryScratch } from "../../../support/memory-scratch.js";
-import { LocalSystemGroup, ManualClock } from "../../../support/single-node.js";
 import type { ReadPoint } from "./point-checks.js";
 import { NEVER_ABORTED, onAnyNode, type RunContext } from "./run-context.js";
 
