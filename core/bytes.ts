@@ -40,3 +40,11 @@ export function asBuffer(bytes: Uint8Array): Buffer {
 export function bytesToMapKey(bytes: Uint8Array): string {
   return asBuffer(bytes).toString("latin1");
 }
+
+export function laterKey(a: Uint8Array | undefined, b: Uint8Array): Uint8Array {
+  return a !== undefined && compareBytes(a, b) > 0 ? a : b;
+}
+
+export function earlierKey(a: Uint8Array | undefined, b: Uint8Array): Uint8Array {
+  return a !== undefined && compareBytes(a, b) < 0 ? a : b;
+}

@@ -15,6 +15,8 @@ export const RecordKind = {
   lock: 0x05,
   /** A partition's record of a transaction. */
   transaction: 0x06,
+  /** The version of an item in a global table. */
+  version: 0x07,
   /** A log entry. */
   log: 0x10,
   /** A stream record. */
@@ -23,6 +25,13 @@ export const RecordKind = {
   outbox: 0x12,
   /** A change to an item, waiting to be archived. */
   change: 0x13,
+  /** An item's place in the order in which a global table is sent to other regions. */
+  queue: 0x14,
   /** Metadata, keyed by name. */
   meta: 0x20,
 } as const;
+
+/** Whether the partition's leader sends the row elsewhere: to a global index, or to another region. */
+export function isOutgoing(key: Uint8Array): boolean {
+  return key[0] === RecordKind.outbox || key[0] === RecordKind.queue;
+}

@@ -4,6 +4,8 @@
  * partitions.
  */
 import { Account } from "../access/identities/account.js";
+import { Regions, type RegionDependencies } from "./global/regions.js";
+import { operationFor } from "./operations/forwarding.js";
 import { checkArnScope } from "./operations/resource-arn.js";
 import type { Background } from "../core/background.js";
 import type { Clock } from "../core/clock.js";
@@ -33,6 +35,7 @@ import { AuthorizedTables } from "./operations/permissions/authorized-tables.js"
 import { type Operation, type Services } from "./operations/operation.js";
 import { severalTablesOf } from "./operations/request-tables.js";
 import { wasCatalogStale } from "./operations/stale-catalog.js";
+import { matchSettings } from "./operations/tables/match-settings.js";
 import { DEFAULT_STEP_DELAY_MS, ReferenceTime } from "./reference-time.js";
 import { LocalReads } from "./replica/local-reads.js";
 import { SynchronousIndexes, type IndexWaitCounters } from "./synchronous-indexes.js";
@@ -67,6 +70,7 @@ export interface DatabaseDependencies {
   /** Dependencies for key rotation. By default there are no cluster secrets and no other members to wait for. */
   readonly keys?: Pick<JobsOptions, "secrets" | "membersBehind">;
   readonly backup: BackupDependencies;
+  readonly regions: RegionDependencies;
   /** See `FeedDriverOptions`. */
   readonly commandBytesMax?: number | undefined;
   readonly targetBytesMax?: number | undefined;
@@ -100,6 +104,7 @@ export interface DatabaseWithJobs extends Database {
   readonly backupStatus: BackupStatus;
   readonly inspector: Inspector;
   readonly clusterRestore: ClusterRestore;
+  readonly regions: Regions;
   readonly indexWaits: Readonly<IndexWaitCounters>;
   readonly capacity: Pick<Capacity, "limitsOf">;
   readonly grants: Pick<GrantExchange, "receive">;
@@ -116,6 +121,7 @@ class Coordinator implements DatabaseWithJobs {
   readonly backupStatus: BackupStatus;
   readonly inspector: Inspector;
   readonly clusterRestore: ClusterRestore;
+  readonly regions: Regions;
   readonly capacity: Capacity;
   readonly grants: GrantExchange;
   readonly operations: ReadonlySet<string> = new Set(OPERATIONS.map(({ name }) => name));
@@ -138,7 +144,7 @@ class Coordinator implements DatabaseWithJobs {
     } = dependencies;
     const isReachable = (nodeId: NodeId): boolean => nodeId === coordinator.nodeId || isLinked(nodeId);
     const account = dependencies.account ?? ((): Account => new Account([], this.#services.config));
-    const { group, changeRows } = dependencies.backup;
+    const { group, changeRows, secrets, clusterId, clusterVersion } = dependencies.backup;
     const lastRecovery = (): Epoch => (dependencies.lastRecovery?.() ?? 0) + lossEpochsOf(group);
     const time = (this.time = new ReferenceTime({
       group,
@@ -155,9 +161,25 @@ class Coordinator implements DatabaseWithJobs {
     this.backup = backup;
     this.#background = dependencies.background;
     this.backupStatus = new BackupStatus(backup, tables);
+    const regions = (this.regions = new Regions({
+      ...dependencies.regions,
+      group,
+      secrets,
+      clusterId,
+      clusterVersion,
+      tables,
+      partitions,
+      clock,
+      lastRecovery,
+      region: config.region,
+      accountId: config.accountId,
+      clusterMs: changeRows.clusterMs,
+    }));
     this.jobs = new Jobs({
       ...dependencies,
       ...keys,
+      regions,
+      matchSettings: (table) => matchSettings(table, this.#services),
       time,
       backup,
       lastRecovery,
@@ -188,7 +210,9 @@ class Coordinator implements DatabaseWithJobs {
       transactions: this.#transactions,
       synchronousIndexes: new SynchronousIndexes(partitions, clock, indexes),
       vectors: dependencies.vectors,
-      clusterVersion: dependencies.backup.clusterVersion,
+      clusterVersion,
+      regions,
+      execute: (...request) => this.execute(...request),
       meter,
       capacity: this.capacity,
       traffic,
@@ -264,7 +288,12 @@ class Coordinator implements DatabaseWithJobs {
     operation.checkFirst?.(input);
     const request = checkTypes(operation.shape, input);
     checkConstraints(operation.shape, request);
-    const { region } = context;
+    const { region, signedRegion } = context;
+    if (signedRegion !== undefined && signedRegion !== this.#services.config.region) {
+      // With an old catalog, a change that is meant for another replica would be made here.
+      if (operation.effect === "definition") await this.#services.tables.refresh();
+      operation = operationFor(signedRegion, operation, request, this.#services);
+    }
     const inRegion =
       region === undefined
         ? this.#services

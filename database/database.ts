@@ -15,6 +15,8 @@ export interface RequestContext extends WriteOptions {
   readonly tenant?: string | undefined;
   /** The region of the ARNs in this request and its response. Defaults to the cluster's region. */
   readonly region?: string | undefined;
+  /** The region that the request is signed for. Set only for operations that can be forwarded there (G19). */
+  readonly signedRegion?: string | undefined;
   /** Number of statements that share the work budget. A batch sets this when it runs its statements. */
   readonly sharedBy?: number | undefined;
   /**

@@ -51,10 +51,12 @@ import { readChangePage, readClockState, readItemPage } from "./replica/archive-
 import { ChangeRows, markWrite } from "./replica/change-rows.js";
 import { feedWrite, fenceWrite } from "./replica/feed-write.js";
 import { backfillWrite } from "./replica/backfill-write.js";
+import { globalWrite } from "./replica/global-write.js";
 import { readVersionedItems, readStoredItems, readTransactionRow } from "./replica/item-read.js";
 import { evaluateItemWrite, refusal, tableNotFound } from "./replica/item-write.js";
 import { loadWrite } from "./replica/load-write.js";
 import { readPage } from "./replica/page-read.js";
+import { readQueue } from "./replica/queue-read.js";
 import { readSizes } from "./replica/sizes-read.js";
 import { retainWrite } from "./replica/retain-write.js";
 import { readStreamPage, readStreamPlace } from "./replica/stream-read.js";
@@ -187,6 +189,10 @@ class DatabaseMachine implements PartitionMachine {
         return backfillWrite(command, this.#tables, this.#services.outboxBound);
       case "load":
         return loadWrite(command, this.#tables, this.#services);
+      case "merge":
+      case "advance":
+      case "collect":
+        return this.#at("latest", globalWrite(command, this.#tables, this.#services));
       case "reseal":
         return resealWrite(command, this.#tables);
       case "mark":
@@ -226,6 +232,10 @@ class DatabaseMachine implements PartitionMachine {
         return await readDerived(request, view);
       case "delivery":
         return await this.#awaitDelivery(view.range.partition, request);
+      case "queuePage":
+      case "queueProgress":
+      case "tombstones":
+        return await readQueue(request, allRows, this.#tables, this.#slice);
       case "clock":
         return encodeClockState(await readClockState(view));
       case "changes":

@@ -267,6 +267,7 @@ export class Endpoints {
         return cluster && monitor && new BackupAdmin(this.#options.config, cluster, monitor);
       },
       monitor: this.#options.monitor,
+      regions: () => services()?.database.regions,
       keys: () => services()?.database.jobs.keyRotation,
       verifications: () => services()?.database.backup.verifications,
       restore: () => services()?.database.clusterRestore,

@@ -56,6 +56,7 @@ export interface OperationRequest extends RequestAttempt {
   readonly session: Session | undefined;
   /** See `RequestContext`. */
   readonly region?: string | undefined;
+  readonly signedRegion?: string | undefined;
   readonly trace: TracePart | undefined;
 }
 
@@ -196,6 +197,7 @@ export class OperationRunner {
       deadlineMs: request.arrivedMs + timeoutMs,
       session: request.session,
       region: request.region,
+      signedRegion: request.signedRegion,
       trace: request.trace,
       shouldStop: () =>
         request.isClientGone() || clock.monotonicMs() > request.arrivedMs + timeoutMs * STOP_PART,

@@ -179,10 +179,13 @@ export function wrapKey(secrets: ClusterSecrets, accessKeyId: string, secretAcce
 }
 
 /** Returns the secret access key, or undefined if none of `secrets` wraps it. */
-export function unwrapKey(secrets: ClusterSecrets, key: StoredKey): string | undefined {
+export function unwrapKey(
+  secrets: ClusterSecrets,
+  key: Pick<StoredKey, "id" | "wrapped">,
+): string | undefined {
   return secrets.open("wrap", sealedBytes(key), key.id)?.toString();
 }
 
-function sealedBytes({ wrapped }: StoredKey): Buffer {
+function sealedBytes({ wrapped }: Pick<StoredKey, "wrapped">): Buffer {
   return Buffer.from(wrapped, "base64");
 }

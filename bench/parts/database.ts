@@ -22,7 +22,7 @@ import { CachedStore } from "../../storage/cache/cached-store.js";
 import { LocalPartitions, LocalSystemGroup } from "../../test/support/local-partitions.js";
 import { MemoryStore } from "../../test/support/memory-store.js";
 import { NO_LOG } from "../../test/support/no-log.js";
-import { backupDependencies } from "../../test/support/backup-dependencies.js";
+import { backupDependencies, NO_REGIONS } from "../../test/support/backup-dependencies.js";
 import { vectorCacheOf } from "../../test/support/vector-cache.js";
 
 const ITEMS = 10_000;
@@ -48,6 +48,7 @@ const store = new CachedStore(new MemoryStore({ partitionCount: 128 }), {
 const vectors = vectorCacheOf(store, tables, clock);
 const partitions = new LocalPartitions(store, createMachine({ tables, vectors, clock }), clock);
 const database = createDatabase({
+  regions: NO_REGIONS,
   backup: backupDependencies(group),
   partitions,
   local: partitions,

@@ -65,13 +65,15 @@ function configFor(sources: ConfigSources, cores: number): NodeConfig {
 
 /** Divides the limits that are a part of the machine's memory or disk. */
 function shareOf(config: NodeConfig): NodeConfig {
-  const { memoryBytesMax, cacheBytes, vectorMemoryBytes, backupBacklogPercent, cores } = config;
+  const { memoryBytesMax, cacheBytes, vectorMemoryBytes, backupBacklogPercent, globalBacklogPercent, cores } =
+    config;
   return {
     ...config,
     memoryBytesMax: Math.floor(memoryBytesMax / cores),
     cacheBytes: Math.floor(cacheBytes / cores),
     vectorMemoryBytes: Math.floor(vectorMemoryBytes / cores),
     backupBacklogPercent: backupBacklogPercent / cores,
+    globalBacklogPercent: globalBacklogPercent / cores,
   };
 }
 

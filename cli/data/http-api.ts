@@ -17,7 +17,7 @@ import {
 } from "../dynamodb/api.js";
 import { tokenize } from "../../core/partiql/statement-reader.js";
 import type { Clock } from "../../core/clock.js";
-import { exchange } from "../../core/connections/http-request.js";
+import { exchange, wasNeverSent } from "../../core/connections/http-request.js";
 import { pause } from "../../core/async/pause.js";
 import { signRequest, type Credentials } from "../../core/signature.js";
 
@@ -30,9 +30,6 @@ const RENEW_CALL_MS = 30_000;
 const READS = /^((Batch|Transact)?Get|Query|Scan|List|Describe)/;
 /** Writes that can add to a number or a list. Covey would apply a repeat only once, but DynamoDB applies it again. */
 const NOT_REPEATABLE = /^(UpdateItem|(Batch)?ExecuteStatement)$/;
-/** Socket errors that occur before a request is sent. */
-export const NOT_CONNECTED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|EHOSTUNREACH|ENETUNREACH|ConnectTimeout)$/;
-export const UNTRUSTED = /CERT|UNABLE_TO_VERIFY/;
 
 export interface Endpoint {
   readonly url: URL;
@@ -139,5 +136,5 @@ function isRead(name: OperationName, input: unknown): boolean {
 }
 
 function mayHaveRun({ isUncertain, code }: ApiError): boolean {
-  return isUncertain && !NOT_CONNECTED.test(code) && !UNTRUSTED.test(code) && code !== "EPROTO";
+  return isUncertain && !wasNeverSent(code);
 }

@@ -2,6 +2,7 @@
 import http from "node:http";
 import https from "node:https";
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
+import { NOT_CONNECTED, UNTRUSTED } from "../../core/connections/http-request.js";
 import { ApiError, hasCode, type DynamoApi, type TableDescription } from "../dynamodb/api.js";
 import { WaitTimeout } from "../dynamodb/tables.js";
 import { InputError } from "../dynamodb/values.js";
@@ -10,7 +11,7 @@ import type { Credentials } from "../../core/signature.js";
 import { CommandError, EXIT_FAILED, EXIT_TIMEOUT } from "../command-context.js";
 import { Connection, LOOPBACK } from "../connection.js";
 import type { DataContext, DataOptions } from "./context.js";
-import { HttpApi, NOT_CONNECTED, UncertainWrite, UNTRUSTED, type RetryOptions } from "./http-api.js";
+import { HttpApi, UncertainWrite, type RetryOptions } from "./http-api.js";
 import { escapeControls } from "../format.js";
 
 const PLACEHOLDER = { accessKeyId: "covey", secretAccessKey: "covey" };

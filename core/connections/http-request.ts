@@ -13,6 +13,15 @@ const CHARACTER_BYTES_MAX = 4;
  */
 const WORDS = /[\w-]{4,}/g;
 
+/** Socket errors that occur before a request is sent. */
+export const NOT_CONNECTED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|EHOSTUNREACH|ENETUNREACH|ConnectTimeout)$/;
+export const UNTRUSTED = /CERT|UNABLE_TO_VERIFY/;
+
+/** Whether a request that failed with this socket error code cannot have reached the server. */
+export function wasNeverSent(code: string): boolean {
+  return NOT_CONNECTED.test(code) || UNTRUSTED.test(code) || code === "EPROTO";
+}
+
 export interface RawReply {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;

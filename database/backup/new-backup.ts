@@ -4,7 +4,7 @@ import { CoveyError } from "../../core/errors.js";
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
 import { transact } from "../../replication/system-group/transact.js";
 import type { ReferenceTime } from "../reference-time.js";
-import { withoutKeys, type TableDefinition } from "../tables/table-definition.js";
+import { forBackup, type TableDefinition } from "../tables/table-definition.js";
 import type { Archiver } from "./archive/archiver.js";
 import type { PartitionChanges } from "./partition-changes.js";
 import type { Archives } from "./records/archives.js";
@@ -62,7 +62,7 @@ export function newBackupRecord(
     ...(lifetimeMs !== undefined && { expiresAtMs: time.latestSlewed(nowMs) + lifetimeMs }),
     bytes: 0,
     state: "creating",
-    definition: withoutKeys(table),
+    definition: forBackup(table),
   };
 }
 

@@ -21,6 +21,9 @@ export const WriteCode = uniqueCodes({
   load: 15,
   split: 16,
   sweepHalf: 17,
+  merge: 18,
+  advance: 19,
+  collect: 20,
 });
 export type WriteCode = (typeof WriteCode)[keyof typeof WriteCode];
 
@@ -39,6 +42,9 @@ export const ReadCode = uniqueCodes({
   items: 12,
   otherHalf: 13,
   candidates: 14,
+  queuePage: 15,
+  queueProgress: 16,
+  tombstones: 17,
 });
 export type ReadCode = (typeof ReadCode)[keyof typeof ReadCode];
 

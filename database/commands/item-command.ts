@@ -61,6 +61,11 @@ export function encodeItemCommand(command: ItemWriteCommand, lookup?: LookupKey)
           .varint(command.size)
           .bytes(command.json)
       : itemWriter(command, 256);
+  return finishMasked(writer, lookup);
+}
+
+/** Finishes a command that holds items. With the key of an encrypted table, it appends the keyed hash (E3). */
+export function finishMasked(writer: ByteWriter, lookup: LookupKey | undefined): Uint8Array {
   if (lookup === undefined) return writer.finish();
   const bytes = writer.uint32(0).finish();
   bytes.writeUInt32BE(lookup.mask(crc32(bytes)), bytes.length - MASK_BYTES);

@@ -43,7 +43,7 @@ const RESULTS = ["loaded", "paused", "refused"] as const;
  * Whether an item is too large to share a log entry with its rows in `indexCount` indexes. A load then leaves out its
  * new global index rows, and the sender adds them with backfill commands (X9).
  */
-export function needsBackfill({ json }: PutCommand, indexCount: number): boolean {
+export function needsBackfill({ json }: Pick<PutCommand, "json">, indexCount: number): boolean {
   return json.length * (1 + indexCount) > WRITE_BYTES_MAX / 2;
 }
 

@@ -12,6 +12,7 @@
  *     clock, changes, items   see change-commands.ts
  *     candidates  see candidates-request.ts
  *     otherHalf   see split-commands.ts
+ *     queuePage, queueProgress, tombstones  see queue-request.ts
  *     inspect, record, claim  see transaction-read.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
@@ -28,6 +29,7 @@ import {
 } from "./change-commands.js";
 import { readClauses, writeClauses, type Clauses } from "./clauses.js";
 import { ReadCode } from "./codes.js";
+import { encodeQueueRequest, readQueueRequest, type QueueRequest } from "./queue-request.js";
 import { encodeOtherHalf, type OtherHalfRequest } from "./split-commands.js";
 import {
   encodeStreamRequest,
@@ -112,6 +114,7 @@ export type ReadRequest =
   | DeliveryRequest
   | CandidatesRequest
   | OtherHalfRequest
+  | QueueRequest
   | ArchiveRead
   | TransactionRead
   | StreamPageRequest
@@ -180,6 +183,10 @@ export function encodeReadRequest(request: ReadRequest): Uint8Array {
       return encodeCandidatesRequest(request);
     case "otherHalf":
       return encodeOtherHalf(request);
+    case "queuePage":
+    case "queueProgress":
+    case "tombstones":
+      return encodeQueueRequest(request);
     case "clock":
     case "changes":
     case "items":
@@ -239,6 +246,12 @@ export function decodeReadRequest(bytes: Uint8Array): ReadRequest {
       return readCandidatesRequest(reader);
     case ReadCode.otherHalf:
       return { kind: "otherHalf", gte: reader.bytes() };
+    case ReadCode.queuePage:
+      return readQueueRequest("queuePage", reader);
+    case ReadCode.queueProgress:
+      return readQueueRequest("queueProgress", reader);
+    case ReadCode.tombstones:
+      return readQueueRequest("tombstones", reader);
     case ReadCode.clock:
       return { kind: "clock" };
     case ReadCode.changes:

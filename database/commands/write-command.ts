@@ -12,6 +12,7 @@
  *     mark                 see change-commands.ts
  *     load                 see load-command.ts
  *     split, sweepHalf     see split-commands.ts
+ *     merge, advance, collect  see global-commands.ts
  *     transaction          see transaction-command.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
@@ -27,6 +28,7 @@ import {
 import { encodeMark, readMark, type MarkCommand } from "./change-commands.js";
 import { WriteCode } from "./codes.js";
 import { encodeExpire, readExpire, type ExpireCommand } from "./expire-command.js";
+import { encodeGlobalCommand, readGlobalCommand, type GlobalCommand } from "./global-commands.js";
 import { encodeReseal, readReseal, type ResealCommand } from "./reseal-command.js";
 import { encodeRetain, readRetain, type RetainCommand } from "./retain-command.js";
 import {
@@ -75,6 +77,7 @@ export type DatabaseCommand =
   | MarkCommand
   | SplitCommand
   | SweepHalfCommand
+  | GlobalCommand
   | TransactionCommand;
 
 /** A command that is always logged and changes nothing, because no table has the id 0. */
@@ -115,6 +118,10 @@ export function encodeCommand(command: DatabaseCommand): Uint8Array {
       return encodeSplit(command);
     case "sweepHalf":
       return encodeSweepHalf(command);
+    case "merge":
+    case "advance":
+    case "collect":
+      return encodeGlobalCommand(command);
     case "transaction":
       return encodeTransaction(command);
   }
@@ -157,6 +164,10 @@ export function decodeCommand(bytes: Uint8Array): DatabaseCommand {
       return readSplit(reader);
     case WriteCode.sweepHalf:
       return readSweepHalf(reader);
+    case WriteCode.merge:
+    case WriteCode.advance:
+    case WriteCode.collect:
+      return readGlobalCommand(code, reader);
     case WriteCode.transaction:
       return readTransaction(reader);
     default:

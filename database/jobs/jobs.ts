@@ -1,9 +1,13 @@
 /** All background jobs of a node. README.md says how to add one. */
 import { CoveyError, validationError } from "../../core/errors.js";
 import { pause } from "../../core/async/pause.js";
+import type { PartitionId } from "../../core/ids.js";
+import { RecordKind } from "../../core/record-kind.js";
+import type { Row } from "../../replication/machine.js";
 import { commitPlan } from "../../replication/system-group/transact.js";
 import type { BackupServices } from "../backup/backup-services.js";
 import { markDeleting } from "../backup/records/backups.js";
+import { tableIdOfItemKey } from "../records/record-key.js";
 import type { DeletedTable, TableDefinition } from "../tables/table-definition.js";
 import { ArchiveGarbage } from "./archive/archive-garbage.js";
 import { ArchiveKeeper } from "./archive/archive-keeper.js";
@@ -22,6 +26,10 @@ import { RestoreTest } from "./backup/restore-test.js";
 import { verificationWork } from "./backup/verification.js";
 import { Expirer, type ExpirerOptions } from "./expirer.js";
 import { FeedDriver, type FeedDriverOptions } from "./feed/feed-driver.js";
+import { GlobalChanger, type GlobalChangerOptions } from "./global/global-changer.js";
+import { GlobalCollector } from "./global/global-collector.js";
+import { GlobalSender } from "./global/global-sender.js";
+import { GlobalSyncer } from "./global/global-syncer.js";
 import { IndexRepair, type IndexRepairOptions } from "./indexes/index-repair.js";
 import { untilDelivered } from "./indexes/partition-steps.js";
 import { SchemaChanger } from "./indexes/schema-changer.js";
@@ -47,6 +55,7 @@ export type JobsOptions = BacklogBoundOptions &
   IndexRepairOptions &
   KeyRotationOptions &
   VectorLoaderOptions &
+  GlobalChangerOptions &
   TransactionRecoveryOptions & { readonly backup: BackupServices; readonly newUuid: () => string };
 
 export class Jobs {
@@ -61,6 +70,8 @@ export class Jobs {
   readonly backlog: BacklogBound;
   readonly #context: JobContext & { readonly backup: BackupServices };
   readonly #bulkDrivers: readonly Pick<BulkJobDriver<unknown>, "cancel">[];
+  readonly #sender: GlobalSender;
+  readonly #syncer: GlobalSyncer;
   readonly #runners = new Map<Job, JobRunner>();
   /** Runners for jobs that run only when an operator requests them. */
   readonly #onDemand: TaskRunner[] = [];
@@ -96,6 +107,10 @@ export class Jobs {
       this.#add(new BulkJobDriver(exportWork(options), options)),
       this.#add(new BulkJobDriver(verificationWork(options), options)),
     ];
+    this.#sender = this.#add(new GlobalSender(options));
+    this.#syncer = this.#add(new GlobalSyncer(options));
+    this.#add(new GlobalChanger(options, sweepTable));
+    this.#add(new GlobalCollector(options));
     this.#add(new BackupCheck(options));
     this.restoreTest = this.#add(new RestoreTest(options));
     this.keyRotation = new KeyRotation(options, this.#addOnDemand("key-rotation"));
@@ -153,6 +168,18 @@ export class Jobs {
       return [markDeleting(entry)];
     });
     if (!isCanceled) throw new CoveyError("ResourceNotFoundException", `no job with the id ${id} is running`);
+  }
+
+  /** Called when a local replica has new outbox or queue rows. `added` lists them, if they are known. */
+  notice(partition: PartitionId, added?: readonly Row[]): void {
+    const outbox = added?.filter(({ key }) => key[0] === RecordKind.outbox);
+    if (outbox?.length !== 0) this.feed.notice(partition, outbox);
+    if (added === undefined) return this.#sender.notice(partition);
+    for (const { key } of added) {
+      if (key[0] !== RecordKind.queue) continue;
+      this.#sender.notice(partition, tableIdOfItemKey(key));
+      this.#syncer.notice(tableIdOfItemKey(key));
+    }
   }
 
   stats(): readonly JobStats[] {

@@ -48,7 +48,7 @@ export class SplitSweeper implements Job {
     // Until a majority of the child's replicas has a copy, the parent's rows may be the only ones.
     if (depth >= firstDepthOf(foundingCount, partition))
       await anyDepth.write(childOf(foundingCount, partition, depth), BARRIER, REPEATABLE);
-    for (let gte: Uint8Array = SWEPT_ROWS.gte; gte.length > 0;)
+    for (let gte: Uint8Array = SWEPT_ROWS[0].gte; gte.length > 0;)
       gte = await step(async () => {
         const request = encodeReadRequest({ kind: "otherHalf", gte });
         const found = decodeKeys(await partitions.read(partition, request, { consistency: "strong" }));

@@ -1,4 +1,9 @@
 /** All operations that Covey supports. */
+import { checkLink } from "./regions/check-link.js";
+import { createReplica } from "./regions/create-replica.js";
+import { forwardRequest } from "./regions/forward-request.js";
+import { mergeItems } from "./regions/merge-items.js";
+import { syncReplica } from "./regions/sync-replica.js";
 import { ABSENT_FEATURE_OPERATIONS } from "./tables/absent-features.js";
 import { batchExecuteStatement } from "./statements/batch-execute-statement.js";
 import { batchGetItem } from "./items/batch-get-item.js";
@@ -101,8 +106,17 @@ export const OPERATIONS: readonly Operation[] = [
   ...ABSENT_FEATURE_OPERATIONS,
 ];
 
+/** The operations that other regions call. They are served only over HTTP. */
+export const REGION_OPERATIONS: readonly Operation[] = [
+  checkLink,
+  createReplica,
+  forwardRequest(OPERATIONS),
+  mergeItems,
+  syncReplica,
+];
+
 const BY_NAME: ReadonlyMap<string, Operation> = new Map(
-  OPERATIONS.map((operation) => [operation.name, operation]),
+  [...OPERATIONS, ...REGION_OPERATIONS].map((operation) => [operation.name, operation]),
 );
 
 /** Returns the operation with this name, or undefined if there is none. */

@@ -8,7 +8,8 @@ import type { TimeSlice } from "../../replication/time-slice.js";
 import type { BackupServices } from "../backup/backup-services.js";
 import type { Capacity } from "../capacity/capacity.js";
 import type { DatabaseConfig } from "../database-config.js";
-import type { RequestContext } from "../database.js";
+import type { Database, RequestContext } from "../database.js";
+import type { Regions } from "../global/regions.js";
 import type { ReferenceTime } from "../reference-time.js";
 import type { LocalReads } from "../replica/local-reads.js";
 import type { SynchronousIndexes } from "../synchronous-indexes.js";
@@ -57,6 +58,9 @@ export interface Services {
   readonly vectors: VectorCache;
   readonly clusterVersion: () => number;
   readonly backup: BackupServices;
+  readonly regions: Regions;
+  /** Runs another operation, with all its checks. */
+  readonly execute: Database["execute"];
   /** Returns the topology epoch of the last unsafe recovery, or 0 if there has been none. */
   readonly lastRecovery: () => Epoch;
   readonly meter: TableMeter;

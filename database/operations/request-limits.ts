@@ -7,7 +7,8 @@ const DEFINITION_BYTES_MAX = 2 * 1024 * 1024;
 const DESCRIPTION_BYTES_MAX = 64 * 1024;
 
 /** Returns the size limit of the operation's requests, or Infinity if only the setting `requestSizeMax` limits them. */
-export function requestBytesMaxOf({ shape, effect }: Operation): number {
+export function requestBytesMaxOf({ shape, effect, requestBytesMax }: Operation): number {
+  if (requestBytesMax !== undefined) return requestBytesMax;
   if (hasAttributeValues(shape)) return Infinity;
   return effect === "definition" ? DEFINITION_BYTES_MAX : DESCRIPTION_BYTES_MAX;
 }

@@ -14,11 +14,14 @@ export type RawInput = Readonly<Record<string, unknown>>;
 /** Maps names in the audit log to the paths of members, such as `S3BucketSource.S3Bucket`. A path may lead through lists. */
 export type AuditedMembers = Readonly<Record<string, string>>;
 
+/** The API between the regions of global tables. */
+export const REGIONS_API = "CoveyRegions";
+
 export interface OperationTraits {
   /** The operation's DynamoDB name. */
   readonly name: string;
-  /** The AWS API that the operation belongs to. */
-  readonly api: "DynamoDB" | "DynamoDBStreams";
+  /** The API that the operation belongs to. */
+  readonly api: "DynamoDB" | "DynamoDBStreams" | typeof REGIONS_API;
   /**
    * The operation's effect, or a function that computes it from the request. The function may return `read` only if the
    * request cannot change anything.
@@ -30,6 +33,10 @@ export interface OperationTraits {
   readonly resultBytesMax: (input: RawInput) => number;
   /** The number of items or statements in a batch or transaction. Absent for other operations. */
   readonly itemCount?: (input: RawInput) => number;
+  /** Replaces the limit that follows from the operation's shape and effect (W12). */
+  readonly requestBytesMax?: number;
+  /** Set if a request that is signed for another region of its table runs in that region (G19). */
+  readonly isForwarded?: boolean;
   /** False if a successful HTTP response is empty. */
   readonly hasResponseBody: boolean;
 }

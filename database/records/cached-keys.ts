@@ -15,7 +15,13 @@ const LENGTH_BYTES = 2;
  * read). `meta` rows are cached because every write reads the table's statistics.
  */
 export const CACHED_KEYS: KeyLayout = {
-  kinds: [RecordKind.item, RecordKind.localIndex, RecordKind.globalIndex, RecordKind.meta],
+  kinds: [
+    RecordKind.item,
+    RecordKind.localIndex,
+    RecordKind.globalIndex,
+    RecordKind.version,
+    RecordKind.meta,
+  ],
 
   collectionLength(key) {
     const at = PARTITION_KEY_AT[key[0]!];

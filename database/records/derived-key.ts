@@ -8,13 +8,16 @@
  *     index statistics  kind "statistics/" table(4) id(2)
  *     backfill progress kind "backfill/" table(4) id(2)
  *     trimmed           kind "trim/" table(4) id(2)
+ *     version           kind table(4) id(2) item's token(4) partition-key sort-key
+ *     queue             kind table(4) id(2) position(10) item's token(4) partition-key sort-key
+ *     cursor            kind "sent/" table(4) id(2) region(6)
  *     fed               kind "fed/" source partition(4)
  *
  * A global index row is placed by the token of its own partition key. All other rows are stored in the same partition
  * as their item.
  */
 import { RecordKind } from "../../core/record-kind.js";
-import { encodePosition, POSITION_BYTES, type Position } from "../../core/position.js";
+import { decodePosition, encodePosition, POSITION_BYTES, type Position } from "../../core/position.js";
 import { KeyReader, KeyWriter } from "../../core/items/key-encoding.js";
 import { keyAfter, prefixEnd } from "../../core/bytes.js";
 import {
@@ -30,6 +33,7 @@ import { decodePoint, POINT_BYTES, STREAM_END, type StreamPoint } from "./stream
 
 const BACKFILL_NAME = Buffer.from("backfill/", "latin1");
 const TRIM_NAME = Buffer.from("trim/", "latin1");
+const CURSOR_NAME = Buffer.from("sent/", "latin1");
 const FED_NAME = Buffer.from("fed/", "latin1");
 /** Offset after the kind and table id. */
 const ITEM_TAIL_AT = 5;
@@ -40,6 +44,8 @@ const INDEX_AT = 5;
 export const GLOBAL_INDEX_TOKEN_AT = 7;
 const SECOND_AT = 7;
 export const EXPIRY_TOKEN_AT = SECOND_AT + 5;
+export const VERSION_TOKEN_AT = 7;
+export const QUEUE_TOKEN_AT = VERSION_TOKEN_AT + POSITION_BYTES;
 const POINT_AT = 7;
 const OUTBOX_ROW_AT = 1 + POSITION_BYTES;
 
@@ -150,11 +156,15 @@ export function rangesOfTable(tableId: number, hasDerivedData: boolean): readonl
   const closed = statisticsKey(tableId);
   return [
     ...items,
-    ...[RecordKind.globalIndex, RecordKind.expiry, RecordKind.stream].map((kind) =>
-      rangeOfKind(kind, tableId),
-    ),
+    ...[
+      RecordKind.globalIndex,
+      RecordKind.expiry,
+      RecordKind.stream,
+      RecordKind.version,
+      RecordKind.queue,
+    ].map((kind) => rangeOfKind(kind, tableId)),
     { gte: keyAfter(closed), lt: prefixEnd(closed)! },
-    ...[BACKFILL_NAME, TRIM_NAME].map((name) =>
+    ...[BACKFILL_NAME, TRIM_NAME, CURSOR_NAME].map((name) =>
       rangeOfPrefix(new KeyWriter().byte(RecordKind.meta).raw(name).uint32(tableId).key()),
     ),
   ];
@@ -182,12 +192,7 @@ export function addressOfExpiryKey(key: Uint8Array): {
 } {
   const reader = new KeyReader(key.subarray(SECOND_AT));
   const second = reader.byte() * 2 ** 32 + reader.uint32();
-  const itemKey = new KeyWriter()
-    .byte(RecordKind.item)
-    .raw(key.subarray(1, ITEM_TAIL_AT))
-    .raw(reader.raw())
-    .key();
-  return { second, itemKey };
+  return { second, itemKey: itemKeyIn(key, EXPIRY_TOKEN_AT) };
 }
 
 /** Returns the key of a stream record's row. Every record has a part 0, and a part 1 if it includes the new image. */
@@ -261,6 +266,63 @@ export function backfillKey(tableId: number, derivedId: number): Uint8Array {
 /** Returns the key of the row that records how far this partition has applied the changes from `source`. */
 export function fedKey(source: number): Uint8Array {
   return new KeyWriter().byte(RecordKind.meta).raw(FED_NAME).uint32(source).key();
+}
+
+export function versionKey(derivedId: number, itemKey: Uint8Array): Uint8Array {
+  return derivedKeyWriter(RecordKind.version, tableIdOfItemKey(itemKey), derivedId)
+    .raw(itemKey.subarray(ITEM_TAIL_AT))
+    .key();
+}
+
+export function queueKey(derivedId: number, position: Position, itemKey: Uint8Array): Uint8Array {
+  return derivedKeyWriter(RecordKind.queue, tableIdOfItemKey(itemKey), derivedId)
+    .raw(encodePosition(position))
+    .raw(itemKey.subarray(ITEM_TAIL_AT))
+    .key();
+}
+
+export function addressOfQueueKey(key: Uint8Array): {
+  readonly position: Position;
+  readonly itemKey: Uint8Array;
+} {
+  return { position: decodePosition(key.subarray(POINT_AT)), itemKey: itemKeyIn(key, QUEUE_TOKEN_AT) };
+}
+
+/** Returns the keys of the rows that stand before and after a queue; see `scan-guards.ts`. */
+export function queueGuards(tableId: number, derivedId: number): readonly [Uint8Array, Uint8Array] {
+  const prefix = derivedKeyWriter(RecordKind.queue, tableId, derivedId).key();
+  return [prefix, Uint8Array.of(...prefix, 0xff)];
+}
+
+/** Returns the range of the queue rows after the key `after`, or of all if that is empty. */
+export function rangeOfQueue(tableId: number, derivedId: number, after: Uint8Array): KeyRange {
+  const [first, last] = queueGuards(tableId, derivedId);
+  return { gte: keyAfter(after.length === 0 ? first : after), lt: last };
+}
+
+export function cursorKey(tableId: number, derivedId: number, region: number): Uint8Array {
+  return cursorsWriter(tableId, derivedId).uint48(region).key();
+}
+
+/** Returns the ranges of a global table's version, queue and cursor rows. */
+export function rangesOfVersions(tableId: number, derivedId: number): readonly KeyRange[] {
+  const rows = [RecordKind.version, RecordKind.queue].map((kind) =>
+    derivedKeyWriter(kind, tableId, derivedId).key(),
+  );
+  return [...rows, cursorsWriter(tableId, derivedId).key()].map(rangeOfPrefix);
+}
+
+function cursorsWriter(tableId: number, derivedId: number): KeyWriter {
+  return new KeyWriter().byte(RecordKind.meta).raw(CURSOR_NAME).uint32(tableId).uint16(derivedId);
+}
+
+/** Returns the key of the item whose token starts at `tokenAt` in a derived key. */
+function itemKeyIn(key: Uint8Array, tokenAt: number): Uint8Array {
+  return new KeyWriter()
+    .byte(RecordKind.item)
+    .raw(key.subarray(1, ITEM_TAIL_AT))
+    .raw(key.subarray(tokenAt))
+    .key();
 }
 
 function expirySecondPrefix(writer: KeyWriter, second: number): KeyWriter {

@@ -11,7 +11,10 @@ import { rangeOfKind } from "./record-key.js";
 const LAST_TABLE_ID = 0xffff_ffff;
 const KINDS = [RecordKind.item, RecordKind.localIndex, RecordKind.globalIndex, RecordKind.expiry];
 
-export const SCAN_GUARDS: readonly Effect[] = KINDS.map((kind) => ({
-  key: rangeOfKind(kind, LAST_TABLE_ID).gte,
-  value: Uint8Array.of(0),
-}));
+export const SCAN_GUARDS: readonly Effect[] = KINDS.map((kind) =>
+  scanGuard(rangeOfKind(kind, LAST_TABLE_ID).gte),
+);
+
+export function scanGuard(key: Uint8Array): Effect {
+  return { key, value: Uint8Array.of(0) };
+}

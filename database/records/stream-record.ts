@@ -2,7 +2,7 @@
  * Storage format of a stream record. It takes one or two rows, so that the new image can reuse the item's bytes
  * unchanged:
  *
- *     part 0  flags, time (6 bytes), length and key of the item, old image if any
+ *     part 0  flags, time (6 bytes), length and key of the item, origin if any, old image if any
  *     part 1  new image
  *
  * Images are stored items (`stored-item.ts`).
@@ -57,7 +57,15 @@ export function comparePoints(a: StreamPoint, b: StreamPoint): number {
   return comparePositions(a.position, b.position) || a.number - b.number;
 }
 
-const Flag = { hadOld: 1, hasNew: 2, byService: 4, oldImage: 8 } as const;
+const Flag = { hadOld: 1, hasNew: 2, byService: 4, oldImage: 8, origin: 16, conflict: 32 } as const;
+
+/** Marks a change that came from another region. */
+export interface Origin {
+  /** The name of the region that made the write. */
+  readonly region: string;
+  /** Whether it replaced a write of this region that it had not seen (G6). */
+  readonly conflict: boolean;
+}
 
 export interface StreamRecordHead {
   /** The storage key of the item. */
@@ -71,19 +79,23 @@ export interface StreamRecordHead {
   readonly byService: boolean;
   /** Present only if the stream includes old images. */
   readonly oldImage: Uint8Array | undefined;
+  readonly origin?: Origin | undefined;
 }
 
 export function encodeStreamRecordHead(head: StreamRecordHead): Uint8Array {
-  const { itemKey, timeMs, hadOld, hasNew, byService, oldImage } = head;
+  const { itemKey, timeMs, hadOld, hasNew, byService, oldImage, origin } = head;
   const flags =
     (hadOld ? Flag.hadOld : 0) |
     (hasNew ? Flag.hasNew : 0) |
     (byService ? Flag.byService : 0) |
-    (oldImage ? Flag.oldImage : 0);
+    (oldImage ? Flag.oldImage : 0) |
+    (origin ? Flag.origin : 0) |
+    (origin?.conflict ? Flag.conflict : 0);
   const writer = new ByteWriter(16 + itemKey.length + (oldImage?.length ?? 0))
     .byte(flags)
     .uint48(timeMs)
     .bytes(itemKey);
+  if (origin !== undefined) writer.string(origin.region);
   return (oldImage ? writer.raw(oldImage) : writer).finish();
 }
 
@@ -99,6 +111,8 @@ export function decodeStreamRecordHead(bytes: Uint8Array): StreamRecordHead {
     hadOld: (flags & Flag.hadOld) !== 0,
     hasNew: (flags & Flag.hasNew) !== 0,
     byService: (flags & Flag.byService) !== 0,
+    origin:
+      flags & Flag.origin ? { region: reader.string(), conflict: (flags & Flag.conflict) !== 0 } : undefined,
     oldImage: flags & Flag.oldImage ? bytes.subarray(reader.position) : undefined,
   };
 }

@@ -1,7 +1,7 @@
 /**
  * Decides which rows a change of one item writes: the item, its rows in the indexes, the stream record, the table's
- * statistics and the archive's change rows. Single writes, transactions, loads and expiry all come through `applyChange`, so
- * whatever must follow every change of an item belongs here.
+ * statistics, its version, and the archive's change rows. Single writes, transactions, loads, merges and expiry all come
+ * through `applyChange`, so whatever must follow every change of an item belongs here.
  */
 import { CoveyError } from "../../core/errors.js";
 import { sameValue } from "../../core/items/value-comparison.js";
@@ -10,11 +10,12 @@ import type { TransactionBudget } from "../../core/items/work-budget.js";
 import type { Effect, WriteContext } from "../../replication/machine.js";
 import type { IndexUnits } from "../commands/write-result.js";
 import { CLOCK_KEY, decodeClock } from "../records/change-record.js";
-import { streamKey } from "../records/derived-key.js";
+import { streamKey, versionKey } from "../records/derived-key.js";
 import { addressOfItemKey, collectionKey, statisticsKey } from "../records/record-key.js";
 import { sizeOfStored } from "../records/stored-item.js";
-import { encodeStreamRecordHead } from "../records/stream-record.js";
+import { encodeStreamRecordHead, type Origin } from "../records/stream-record.js";
 import { changedTableRecord, withDerivedList, type StatsChange } from "../records/table-statistics-record.js";
+import { decodeVersionRow, type Version, type VersionRow } from "../records/version-record.js";
 import { sealItemEffects } from "../sealing/sealed-item.js";
 import type { TableStream } from "../tables/derived-data.js";
 import type { TableDefinition } from "../tables/table-definition.js";
@@ -25,6 +26,7 @@ import { placeRows, type DerivedIndex } from "./index-kinds.js";
 import { rowEffects, type IndexedItem } from "./index-row.js";
 import { localIndexChanges } from "./local-indexes.js";
 import type { OutboxBound } from "./outbox-bound.js";
+import { firstVersion, nextVersion, versionEffects } from "./versions.js";
 
 /** Size limit for one partition key's items and local index entries, in a table with local indexes. */
 const COLLECTION_BYTES_MAX = 10 * 1024 ** 3;
@@ -42,7 +44,7 @@ export interface WriteRole {
   readonly number: number;
   /** True if only the condition is evaluated. */
   readonly isCheck: boolean;
-  /** True if the write belongs to a committed transaction or to a load, so no limit may refuse it. */
+  /** True if the write belongs to a committed transaction, a load or a merge, so no limit may refuse it. */
   readonly isDecided: boolean;
   /** The second of its change rows: its transaction's, its `own` (B1), or `none` in a prepare, which changes no item. */
   readonly second: number | "own" | "none";
@@ -61,17 +63,21 @@ export interface ChangeInputs {
 }
 
 /** An unencrypted item. It is decoded only if the table has an index or a stream. */
-export interface ItemVersion {
+export interface ItemImage {
   readonly stored: Uint8Array;
   item(): Item;
 }
 
-export interface ItemChange<Version = ItemVersion> {
+export interface ItemChange<Image = ItemImage> {
   /** Undefined if the item did not exist. */
-  readonly before: Version | undefined;
-  readonly after: Version | undefined;
+  readonly before: Image | undefined;
+  readonly after: Image | undefined;
   /** True if the change is a TTL deletion. */
   readonly byService: boolean;
+  /** Present if another region sent the change (G4). `source` is that region's id. */
+  readonly merged?:
+    | { readonly version: Version; readonly source: number; readonly origin: Origin }
+    | undefined;
 }
 
 export interface AppliedChange {
@@ -87,7 +93,14 @@ export function keysOfItemWrite(itemKey: Uint8Array, table: TableDefinition): re
   const keys = [itemKey, statisticsKey(table.id)];
   if (table.localIndexes.length > 0) keys.push(collectionKey(addressOfItemKey(itemKey)));
   if (table.derived?.archive !== undefined) keys.push(CLOCK_KEY);
+  if (table.derived?.global !== undefined) keys.push(versionKey(table.derived.global.id, itemKey));
   return keys;
+}
+
+/** Returns the item's version before the write. The table must be global. */
+export function oldVersionOf({ context }: ChangeInputs): VersionRow | undefined {
+  const row = context.values.at(-1);
+  return row && decodeVersionRow(row);
 }
 
 /** Returns the size of the item's collection before the write, if the table has local indexes. */
@@ -103,7 +116,7 @@ export function collectionBytesOf({ table, context }: ChangeInputs): number | un
  */
 export function applyChange(change: ItemChange, inputs: ChangeInputs): AppliedChange | "tooEarly" {
   const { table, itemKey, context, derived, role, services } = inputs;
-  const { before, after, byService } = change;
+  const { before, after, byService, merged } = change;
   const [row, statistics] = context.values;
   const effects: Effect[] = [after ? { key: itemKey, value: after.stored } : { key: itemKey }];
   const count = (after ? 1 : 0) - (before ? 1 : 0);
@@ -112,7 +125,7 @@ export function applyChange(change: ItemChange, inputs: ChangeInputs): AppliedCh
   let collectionBytes = collectionBytesOf(inputs);
 
   if (collectionBytes !== undefined || derived !== undefined) {
-    const decoded = { before: decode(before), after: decode(after), byService };
+    const decoded = { before: decode(before), after: decode(after), byService, merged };
     if (collectionBytes !== undefined) {
       const local = localIndexChanges(table, addressOfItemKey(itemKey), decoded.before, decoded.after);
       stats.push(...local.stats);
@@ -143,16 +156,16 @@ export function applyChange(change: ItemChange, inputs: ChangeInputs): AppliedCh
 
   const sealed = sealItemEffects(table, effects, row);
   if (!role.isDecided) checkEntrySize(sealed);
-  const archived = withChangeRows(sealed, inputs);
+  const archived = withChangeRows(withVersionRows(sealed, change, inputs), inputs);
   return archived === "tooEarly" ? archived : { effects: archived, indexUnits, collectionBytes };
 }
 
-function sizeOf(version: ItemVersion | undefined): number {
-  return version === undefined ? 0 : sizeOfStored(version.stored);
+function sizeOf(image: ItemImage | undefined): number {
+  return image === undefined ? 0 : sizeOfStored(image.stored);
 }
 
-function decode(version: ItemVersion | undefined): IndexedItem | undefined {
-  return version && { item: version.item(), stored: version.stored };
+function decode(image: ItemImage | undefined): IndexedItem | undefined {
+  return image && { item: image.item(), stored: image.stored };
 }
 
 function collectionEffect(itemKey: Uint8Array, bytes: number): Effect {
@@ -183,15 +196,15 @@ function addIndexRows(
   return units;
 }
 
-/** Adds a stream record, unless the change only reordered the item's attributes (X13). */
+/** Adds a stream record, unless the item has the same value as before (X13). */
 function addStreamRecord(
   { id, view }: TableStream,
-  { before, after, byService }: ItemChange<IndexedItem>,
+  { before, after, byService, merged }: ItemChange<IndexedItem>,
   timeMs: number,
   { table, itemKey, context: { position }, role: { number } }: ChangeInputs,
   effects: Effect[],
 ): void {
-  if (before !== undefined && after !== undefined && sameValue({ M: before.item }, { M: after.item })) return;
+  if (isSameItem(before?.item, after?.item)) return;
   const showsOld = view === "OLD_IMAGE" || view === "NEW_AND_OLD_IMAGES";
   const showsNew = view === "NEW_IMAGE" || view === "NEW_AND_OLD_IMAGES";
   const head = encodeStreamRecordHead({
@@ -200,11 +213,42 @@ function addStreamRecord(
     hadOld: before !== undefined,
     hasNew: after !== undefined,
     byService,
+    origin: merged?.origin,
     oldImage: showsOld ? before?.stored : undefined,
   });
   effects.push({ key: streamKey(table.id, id, position, number, 0), value: head });
   if (showsNew && after !== undefined)
     effects.push({ key: streamKey(table.id, id, position, number, 1), value: after.stored });
+}
+
+/** Compares two items, which may be missing, without regard to the order of their attributes. */
+export function isSameItem(a: Item | undefined, b: Item | undefined): boolean {
+  return a === undefined || b === undefined ? a === b : sameValue({ M: a }, { M: b });
+}
+
+function withVersionRows(
+  effects: readonly Effect[],
+  { after, byService, merged }: ItemChange,
+  inputs: ChangeInputs,
+): readonly Effect[] {
+  const { itemKey, context, derived, services } = inputs;
+  const global = derived?.fed.global;
+  if (global === undefined) return effects;
+  const { position } = context;
+  const old = oldVersionOf(inputs);
+  const nowMs = services.changeRows.clusterMs() ?? context.agreedMs()!;
+  const version = byService
+    ? { ...(old ?? firstVersion(global, position)), isExpired: true }
+    : (merged?.version ?? nextVersion(global, old, nowMs, position));
+  const change = {
+    itemKey,
+    old,
+    version,
+    nowMs,
+    itemBytes: after?.stored.length ?? 0,
+    source: merged?.source,
+  };
+  return [...effects, ...versionEffects(global, position, change)];
 }
 
 function withChangeRows(

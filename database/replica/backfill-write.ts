@@ -2,16 +2,18 @@
  * Builds the index rows for existing items. Global index rows go through the outbox, so they are ordered with all other
  * changes to the items (X9). Otherwise a row built from an earlier read could overwrite a later change.
  */
-import { compareBytes } from "../../core/bytes.js";
+import { compareBytes, laterKey } from "../../core/bytes.js";
 import { decodeItem } from "../../core/items/item-codec.js";
 import type { Effect, Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
+import { scanGuard } from "../records/scan-guards.js";
+import type { GlobalState } from "../tables/derived-data.js";
 import { adoptedDerivedData } from "./derived-list.js";
 import {
   encodeBackfillResult,
   type BackfillCommand,
   type BackfillResult,
 } from "../commands/derived-commands.js";
-import { backfillKey } from "../records/derived-key.js";
+import { backfillKey, queueGuards, versionKey } from "../records/derived-key.js";
 import { decodeBackfillProgress, encodeBackfillProgress } from "../records/backfill-record.js";
 import { addressOfItemKey, statisticsKey } from "../records/record-key.js";
 import { jsonOfStored } from "../records/stored-item.js";
@@ -22,6 +24,7 @@ import type { TableDefinition } from "../tables/table-definition.js";
 import { placeRows, type DerivedIndex } from "./index-kinds.js";
 import type { IndexedItem } from "./index-row.js";
 import type { OutboxBound } from "./outbox-bound.js";
+import { firstVersion, versionEffects } from "./versions.js";
 
 /**
  * Per-entry limit on the combined size of the items read and the rows built. The item that reaches the limit is the
@@ -36,13 +39,15 @@ export function backfillWrite(
 ): WriteCommand {
   const { tableId, derivedId, items } = command;
   const keys = [statisticsKey(tableId), backfillKey(tableId, derivedId), ...items.map(({ key }) => key)];
+  const table = tables.byId(tableId);
+  const isDropped = table === undefined && tables.hasIssued(tableId);
+  if (versionsWithId(derivedId, table) !== undefined)
+    keys.push(...items.map(({ key }) => versionKey(derivedId, key)));
   return {
     keys,
     evaluate: (context) => {
       const [record] = context.values;
-      const table = tables.byId(tableId);
-      if (isClosedTable(record) || (table === undefined && tables.hasIssued(tableId)))
-        return resultOnly({ kind: "notAdopted" });
+      if (isClosedTable(record) || isDropped) return resultOnly({ kind: "notAdopted" });
       const derived = table && adoptedDerivedData(record, table);
       if (table === undefined || derived === "outdated") return { kind: "tooEarly" };
       const target = derived?.fed.indexes.find(({ index }) => index.id === derivedId);
@@ -58,11 +63,13 @@ export function backfillWrite(
 
 function evaluateBackfill(
   { tableId, derivedId, purpose, items }: BackfillCommand,
-  { values, position }: WriteContext,
+  context: WriteContext,
   table: TableDefinition,
   { kind, index }: DerivedIndex,
   outboxBound: OutboxBound | undefined,
 ): Evaluation {
+  const { values, position } = context;
+  const global = versionsWithId(derivedId, table);
   const { lastKey, completeAt } = decodeBackfillProgress(values[1]);
   const isRepair = purpose === "repair";
   // Another node has already finished the backfill.
@@ -76,11 +83,11 @@ function evaluateBackfill(
     if (!isRepair && lastKey !== undefined && compareBytes(key, lastKey) <= 0) continue;
     const stored = values[2 + count];
     const owner = { table, itemKey: key, address: addressOfItemKey(key) };
-    const row = stored && kind.rowOf(index, owner, opened(table, key, stored));
+    const row = stored && !global ? kind.rowOf(index, owner, opened(table, key, stored)) : undefined;
     const rows: Effect[] = row === undefined ? [] : [sealEffect(table, row)];
     if (seen !== undefined && (row === undefined || compareBytes(row.key, seen) !== 0))
       rows.push({ key: seen });
-    const made = placeRows(kind, position, rows);
+    const made = global ? firstVersionRows(global, items, count, context) : placeRows(kind, position, rows);
     if (outboxBound?.isHalfFull(key, made) === true) break;
     effects.push(...made);
     bytes += stored?.length ?? 0;
@@ -92,12 +99,31 @@ function evaluateBackfill(
     const last = items[count - 1]?.key;
     const progress = isComplete ? { completeAt: position } : { lastKey: laterKey(lastKey, last!) };
     effects.push({ key: backfillKey(tableId, derivedId), value: encodeBackfillProgress(progress) });
+    if (isComplete && global) effects.push(...queueGuards(tableId, derivedId).map(scanGuard));
   }
   return { kind: "write", effects, result: encodeBackfillResult({ kind: "backfilled", count, position }) };
 }
 
-function laterKey(a: Uint8Array | undefined, b: Uint8Array): Uint8Array {
-  return a !== undefined && compareBytes(a, b) > 0 ? a : b;
+/** Gives the `i`th item a version, unless it is missing or has one (G14). */
+function firstVersionRows(
+  global: GlobalState,
+  items: BackfillCommand["items"],
+  i: number,
+  { values, position }: WriteContext,
+): readonly Effect[] {
+  const stored = values[2 + i];
+  if (stored === undefined || values[2 + items.length + i] !== undefined) return [];
+  const version = firstVersion(global, position);
+  return versionEffects(global, position, {
+    itemKey: items[i]!.key,
+    old: undefined,
+    version,
+    itemBytes: stored.length,
+  });
+}
+
+function versionsWithId(derivedId: number, table: TableDefinition | undefined): GlobalState | undefined {
+  return table?.derived?.global?.id === derivedId ? table.derived.global : undefined;
 }
 
 function opened(table: TableDefinition, itemKey: Uint8Array, row: Uint8Array): IndexedItem {

@@ -2,7 +2,14 @@
  * Determines which indexes and streams a write must update (X1). The partition's own record is authoritative, because a
  * leader with a stale catalog would skip a new index and leave outdated rows in it forever.
  */
-import { derivedDataOf, enabledStream, type DerivedData, type TableStream } from "../tables/derived-data.js";
+import {
+  derivedDataOf,
+  enabledStream,
+  globalOf,
+  type DerivedData,
+  type GlobalState,
+  type TableStream,
+} from "../tables/derived-data.js";
 import { readDerivedList, type DerivedList } from "../records/table-statistics-record.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { derivedIndexesOf, type DerivedIndex } from "./index-kinds.js";
@@ -11,6 +18,8 @@ import { derivedIndexesOf, type DerivedIndex } from "./index-kinds.js";
 export interface LiveDerivedData {
   readonly indexes: readonly DerivedIndex[];
   readonly stream: TableStream | undefined;
+  /** Present if writes get versions (G1). */
+  readonly global: GlobalState | undefined;
 }
 
 export interface AdoptedDerivedData {
@@ -62,17 +71,18 @@ export function adoptedDerivedData(
   if (known.revision === list.revision) return { fed: liveOf(known), adopts: undefined };
   const isFed = ({ id }: { readonly id: number }): boolean => list.numbers.includes(id);
   const indexes = derivedIndexesOf(known).filter(({ index }) => isFed(index));
-  return { fed: { indexes, stream: known.streams.find(isFed) }, adopts: undefined };
+  const global = known.global && isFed(known.global) ? known.global : undefined;
+  return { fed: { indexes, stream: known.streams.find(isFed), global }, adopts: undefined };
 }
 
 const LIVE = new WeakMap<DerivedData, LiveDerivedData>();
 
 /** Returns the indexes that are not closing and the stream that is enabled. Cached, because every write needs them. */
-function liveOf(derived: DerivedData): LiveDerivedData {
+export function liveOf(derived: DerivedData): LiveDerivedData {
   let live = LIVE.get(derived);
   if (live === undefined) {
     const indexes = derivedIndexesOf(derived).filter(({ index }) => index.state !== "closing");
-    LIVE.set(derived, (live = { indexes, stream: enabledStream(derived) }));
+    LIVE.set(derived, (live = { indexes, stream: enabledStream(derived), global: globalOf({ derived }) }));
   }
   return live;
 }

@@ -1,20 +1,21 @@
 /**
- * The kinds of index that can be added to a table and removed from it: global indexes, and the expiry index of TTL. They
- * share a life cycle (`jobs/indexes/schema-changer.ts`), and differ only in what `IndexKind` describes.
+ * The kinds of index that can be added to a table and removed from it: global indexes, the expiry index of TTL, and the
+ * versions of a global table. They share a life cycle (`jobs/indexes/schema-changer.ts`), and differ only in what `IndexKind` describes.
  */
 import { attributeOf, type Item } from "../../core/items/attribute-value.js";
 import type { Position } from "../../core/position.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { Effect } from "../../replication/machine.js";
 import type { IndexUnits } from "../commands/write-result.js";
-import { expiryKey, outboxKey } from "../records/derived-key.js";
-import type { ItemAddress } from "../records/record-key.js";
+import { expiryKey, outboxKey, rangeOfDerived, rangesOfVersions } from "../records/derived-key.js";
+import type { ItemAddress, KeyRange } from "../records/record-key.js";
 import {
   changeGlobalIndex,
   isVectorIndex,
   type DerivedData,
   type Expiry,
   type GlobalIndex,
+  type GlobalState,
   type IndexState,
 } from "../tables/derived-data.js";
 import type { TableDefinition } from "../tables/table-definition.js";
@@ -43,8 +44,8 @@ interface IndexKind<Index extends Definition = Definition> {
    * through the outbox (X3), and consumes write capacity.
    */
   readonly placement: "local" | "fed";
-  /** The first byte of its rows' keys. The ids of the table and of the index follow. */
-  readonly recordKind: typeof RecordKind.globalIndex | typeof RecordKind.expiry;
+  /** Returns the key ranges of the rows of one index. */
+  rangesOf(tableId: number, id: number): readonly KeyRange[];
   /** Returns the table's indexes of this kind, in any state. */
   listedIn(derived: DerivedData): readonly Index[];
   activate(derived: DerivedData, index: Index): DerivedData;
@@ -57,7 +58,7 @@ interface IndexKind<Index extends Definition = Definition> {
 
 const GLOBAL: IndexKind<GlobalIndex> = {
   placement: "fed",
-  recordKind: RecordKind.globalIndex,
+  rangesOf: (tableId, id) => [rangeOfDerived(RecordKind.globalIndex, tableId, id)],
   listedIn: ({ globalIndexes }) => globalIndexes,
   activate: (derived, { id }) => changeGlobalIndex(derived, id, { state: "active", backfilling: false }),
   remove: (derived, { id }) => ({
@@ -73,7 +74,7 @@ const GLOBAL: IndexKind<GlobalIndex> = {
 
 const EXPIRY: IndexKind<Expiry> = {
   placement: "local",
-  recordKind: RecordKind.expiry,
+  rangesOf: (tableId, id) => [rangeOfDerived(RecordKind.expiry, tableId, id)],
   listedIn: ({ expiry }) => (expiry === undefined ? [] : [expiry]),
   activate: (derived, expiry) => ({ ...derived, expiry: { ...expiry, state: "active" } }),
   remove: ({ expiry: _removed, ...others }) => others,
@@ -83,7 +84,17 @@ const EXPIRY: IndexKind<Expiry> = {
   },
 };
 
-export const INDEX_KINDS: readonly IndexKind[] = [GLOBAL, EXPIRY];
+const VERSIONS: IndexKind<GlobalState> = {
+  placement: "local",
+  rangesOf: rangesOfVersions,
+  listedIn: ({ global }) => (global === undefined ? [] : [global]),
+  activate: (derived) => ({ ...derived, global: { ...derived.global!, state: "active" } }),
+  remove: ({ global: _removed, ...others }) => others,
+  // A version cannot be computed from the item, so `versions.ts` builds these rows.
+  rowOf: () => undefined,
+};
+
+export const INDEX_KINDS: readonly IndexKind[] = [VERSIONS, GLOBAL, EXPIRY];
 
 export interface DerivedIndex {
   readonly kind: IndexKind;

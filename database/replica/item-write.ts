@@ -26,7 +26,7 @@ import { jsonOfStored, sizeOfStored, storedItem } from "../records/stored-item.j
 import { isClosedTable } from "../records/table-statistics-record.js";
 import { openItem } from "../sealing/sealed-item.js";
 import { sealResultAttributes } from "../sealing/sealed-result.js";
-import { derivedDataOf } from "../tables/derived-data.js";
+import { derivedDataOf, isFrozen } from "../tables/derived-data.js";
 import { keyNames, type TableDefinition } from "../tables/table-definition.js";
 import { checkIndexKeys, checkUpdatedIndexKeys } from "../tables/index-keys.js";
 import { keyItemOf } from "../tables/table-key.js";
@@ -39,6 +39,7 @@ import {
   type WriteRole,
 } from "./apply-change.js";
 import { expirySecond } from "./index-kinds.js";
+import { refuseIfFrozen } from "./versions.js";
 
 const NO_TABLE = encodeWriteResult({
   kind: "refused",
@@ -65,6 +66,7 @@ export function evaluateItemWrite(
     const stored = row && openItem(table, command.key, row);
     if (command.kind === "expire")
       return new ItemWrite(deletionOf(command), table, stored).expire(command, inputs);
+    if (!role.isCheck && !role.isDecided) refuseIfFrozen(table);
     const write = new ItemWrite(command, table, stored, role.budget);
     return role.isCheck ? write.check() : write.evaluate(inputs, false);
   } catch (error) {
@@ -157,7 +159,8 @@ class ItemWrite {
 
     const made = this.#newItem(bound, inputs.role);
     let applied: AppliedChange | "tooEarly" | undefined;
-    if (this.#differsFrom(made)) {
+    // In a global table, a write that changes nothing here must still win over earlier writes elsewhere (G1).
+    if (inputs.derived?.fed.global !== undefined || this.#differsFrom(made)) {
       const before = this.#stored && { stored: this.#stored, item: () => this.#oldItem()! };
       const after = made && { stored: storedItem(made.size, made.json), item: made.item };
       applied = applyChange({ before, after, byService }, inputs);
@@ -180,6 +183,7 @@ class ItemWrite {
     const hasExpired =
       expiry?.id === derivedId &&
       expiry.state === "active" &&
+      !isFrozen(this.#table) &&
       inputs.derived?.fed.indexes.some(({ index }) => index.id === derivedId) === true &&
       this.#stored !== undefined &&
       expirySecond(this.#oldItem()!, expiry.attribute) === second;

@@ -4,8 +4,13 @@ import type { TokenRange } from "../../core/partition-map.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { PartitionView, Range, Row } from "../../replication/machine.js";
 import { CHANGE_TOKEN_AT } from "../records/change-record.js";
-import { EXPIRY_TOKEN_AT, GLOBAL_INDEX_TOKEN_AT } from "../records/derived-key.js";
-import { ITEM_TOKEN_AT, LOCAL_INDEX_TOKEN_AT, rangeOfTokens } from "../records/record-key.js";
+import {
+  EXPIRY_TOKEN_AT,
+  GLOBAL_INDEX_TOKEN_AT,
+  QUEUE_TOKEN_AT,
+  VERSION_TOKEN_AT,
+} from "../records/derived-key.js";
+import { ITEM_TOKEN_AT, LOCAL_INDEX_TOKEN_AT, rangeOfPrefix, rangeOfTokens } from "../records/record-key.js";
 
 const TOKEN_BYTES = 4;
 /** The offset of the token in the keys of each kind of row that belongs to one. */
@@ -15,9 +20,15 @@ const TOKEN_AT: Readonly<Record<number, number | undefined>> = {
   [RecordKind.globalIndex]: GLOBAL_INDEX_TOKEN_AT,
   [RecordKind.expiry]: EXPIRY_TOKEN_AT,
   [RecordKind.change]: CHANGE_TOKEN_AT,
+  [RecordKind.version]: VERSION_TOKEN_AT,
+  [RecordKind.queue]: QUEUE_TOKEN_AT,
 };
 /** The rows that are swept. Change rows are deleted by marks, as usual (B7). */
-export const SWEPT_ROWS = { gte: Uint8Array.of(RecordKind.item), lt: Uint8Array.of(RecordKind.expiry + 1) };
+export const SWEPT_ROWS = [
+  { gte: Uint8Array.of(RecordKind.item), lt: Uint8Array.of(RecordKind.expiry + 1) },
+  rangeOfPrefix(Uint8Array.of(RecordKind.version)),
+  rangeOfPrefix(Uint8Array.of(RecordKind.queue)),
+] as const;
 /** A step of a sweep ends with the scan that brings it to either limit. Scans are short, because a row may have 400 KB. */
 const SWEEP_ROWS = 256;
 const SWEEP_BYTES = 256 * 1024;
@@ -70,14 +81,15 @@ function ownKeysBeside(key: Uint8Array, { firstToken, lastToken }: TokenRange) {
 /** Serves an `OtherHalfRequest`: returns the keys of foreign rows, and then the key to go on from, which is empty at the end. */
 export async function readOtherHalf(gte: Uint8Array, view: PartitionView): Promise<Uint8Array[]> {
   const { range } = view;
+  const [swept, following] = SWEPT_ROWS.filter(({ lt }) => compareBytes(gte, lt) < 0);
   const foreign: Uint8Array[] = [];
   for (let rows = 0, bytes = 0; rows < SWEEP_ROWS && bytes < SWEEP_BYTES; rows += SCAN_ROWS) {
-    const page = await view.scan({ gte, lt: SWEPT_ROWS.lt, limit: SCAN_ROWS });
+    const page = await view.scan({ gte, lt: swept!.lt, limit: SCAN_ROWS });
     for (const { key, value } of page) {
       bytes += key.length + value.length;
       if (isForeign(key, range)) foreign.push(key);
     }
-    if (page.length < SCAN_ROWS) return [...foreign, new Uint8Array(0)];
+    if (page.length < SCAN_ROWS) return [...foreign, following?.gte ?? new Uint8Array(0)];
     const last = page.at(-1)!.key;
     gte = (isForeign(last, range) ? undefined : ownKeysBeside(last, range)?.lt) ?? keyAfter(last);
   }

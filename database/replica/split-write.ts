@@ -18,6 +18,9 @@ import { isForeign } from "./own-rows.js";
 /** A seal holds back prepares and index updates for this long at most, and then lets them go on for so long (L8). */
 const HOLD_MS = 500;
 const REST_MS = 10_000;
+/** The kinds of row that statistics count. */
+const COUNTED_KINDS: readonly number[] = [RecordKind.item, RecordKind.localIndex, RecordKind.globalIndex];
+
 const TOO_EARLY: Evaluation = { kind: "tooEarly" };
 const NOT_SEALED = encodeSealTime(undefined);
 const UNCHANGED: Evaluation = { kind: "result", result: NOT_SEALED };
@@ -141,7 +144,7 @@ export function sweepHalfWrite({ keys, isLast }: SweepHalfCommand): WriteCommand
 
 /** Returns the key of the record that counts the row, if one does. */
 function statisticsKeyOf(key: Uint8Array): Uint8Array | undefined {
-  if (key[0] === RecordKind.expiry || isCollectionKey(key)) return undefined;
+  if (!COUNTED_KINDS.includes(key[0]!) || isCollectionKey(key)) return undefined;
   const tableId = tableIdOfItemKey(key);
   return key[0] === RecordKind.globalIndex
     ? indexStatisticsKey(tableId, indexOfGlobalIndexKey(key))

@@ -1,11 +1,12 @@
 /**
- * A table's derived data: its global indexes, streams, expiry index and archive. Each index and stream has an id that is
+ * A table's derived data: its global indexes, streams, expiry index, archive and versions. Each index and stream has an id that is
  * part of its row keys and is therefore never reused within the table.
  */
 import { CoveyError } from "../../core/errors.js";
 import type { Epoch } from "../../core/ids.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
 import type { OnDemandThroughput, ProjectionType, Throughput, WarmThroughput } from "./index-settings.js";
+import type { Region, SharedRecord } from "./shared-record.js";
 
 /** Lower ids are reserved for local indexes, so an id identifies an index of either kind. */
 export const FIRST_DERIVED_ID = 16;
@@ -85,6 +86,31 @@ export interface TableArchive {
   readonly hasOldItems: boolean;
 }
 
+/** What makes a table one region of a global table. Its id and state are those of its version and queue rows. */
+export interface GlobalState {
+  readonly id: number;
+  readonly state: IndexState;
+  /** This region's id in the shared record. */
+  readonly self: number;
+  readonly shared: SharedRecord;
+  /** The table revision at which the current pass began (G13). */
+  readonly pass: number;
+  /** The ids of the regions that have missed tombstones which this one has deleted (G12). */
+  readonly gaps: readonly number[];
+  /** The epoch of the last unsafe recovery that was followed by a resync (G13). */
+  readonly recovered: Epoch;
+  /** A new region first announces itself to all others, and then receives their items (G14). */
+  readonly joining?: "announcing" | "copying" | undefined;
+  /** Set while this region leaves (G15). Says what happens to the table afterwards. */
+  readonly leaving?: "delete" | "keep" | undefined;
+  /** Set by `covey global freeze`. */
+  readonly isFrozen: boolean;
+  /** The API's `DisassociationProtectionEnabled`. */
+  readonly isProtected: boolean;
+  /** What the last collection of tombstones left (G11). Other regions had not received `heldBytes` of them in time. */
+  readonly collected?: { readonly atMs: number; readonly bytes: number; readonly heldBytes: number };
+}
+
 export interface DerivedData {
   /** The table revision that last changed the indexes or streams. */
   readonly revision: number;
@@ -101,6 +127,9 @@ export interface DerivedData {
   readonly streams: readonly TableStream[];
   readonly expiry?: Expiry;
   readonly archive?: TableArchive | undefined;
+  readonly global?: GlobalState;
+  /** The latest regions from when the table was global, so that one that returns can be told of its removal (G15). */
+  readonly formerRegions?: readonly Region[];
 }
 
 /** The revision of a newly created table. */
@@ -156,7 +185,7 @@ export function changeGlobalIndex(
 }
 
 /** Returns the next id, which the caller must store as `lastId`. */
-function nextDerivedId({ lastId }: DerivedData): number {
+export function nextDerivedId({ lastId }: DerivedData): number {
   if (lastId < LAST_DERIVED_ID) return lastId + 1;
   throw new CoveyError(
     "LimitExceededException",
@@ -176,6 +205,17 @@ export function enabledStream({ streams }: DerivedData): TableStream | undefined
 /** Returns the expiry index, unless it is being removed. */
 export function liveExpiry({ expiry }: DerivedData): Expiry | undefined {
   return expiry?.state === "closing" ? undefined : expiry;
+}
+
+/** Returns undefined if the table is not global, or has stopped being global. */
+export function globalOf({ derived }: Pick<WithDerivedData, "derived">): GlobalState | undefined {
+  return derived?.global?.state === "closing" ? undefined : derived?.global;
+}
+
+/** Whether this region of a global table refuses client writes and expires no items (G15). */
+export function isFrozen(table: Pick<WithDerivedData, "derived">): boolean {
+  const global = globalOf(table);
+  return global !== undefined && (global.isFrozen || global.leaving !== undefined);
 }
 
 /** Returns the most recent stream, even if it has been disabled. */

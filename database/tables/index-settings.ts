@@ -28,7 +28,7 @@ export interface Capacity {
   readonly warmThroughput?: WarmThroughput;
 }
 
-const ON_DEMAND_WARM_THROUGHPUT: WarmThroughput = { readUnits: 12_000, writeUnits: 4_000 };
+export const ON_DEMAND_WARM_THROUGHPUT: WarmThroughput = { readUnits: 12_000, writeUnits: 4_000 };
 
 /** Returns the recorded warm throughput, raised to the provisioned throughput or to DynamoDB's on-demand default. */
 export function warmThroughputOf(

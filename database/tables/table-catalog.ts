@@ -15,8 +15,10 @@ import type { WriteOptions } from "../../replication/partitions.js";
 import { countOf, type SystemChange, type SystemGroup } from "../../replication/system-group/system-group.js";
 import { transact } from "../../replication/system-group/transact.js";
 import { lossEpochsOf } from "./accepted-loss.js";
+import { isFrozen } from "./derived-data.js";
 import {
   needsItems,
+  statusForJobs,
   statusOf,
   unclosedTable,
   type DeletedTable,
@@ -164,7 +166,8 @@ export class TableCatalog implements TableLookup {
   /** Returns the tables with active TTL. */
   expiring(): readonly TableDefinition[] {
     return [...this.#byId.values()].filter(
-      (table) => table.derived?.expiry?.state === "active" && table.deletedAtMs === undefined,
+      (table) =>
+        table.derived?.expiry?.state === "active" && table.deletedAtMs === undefined && !isFrozen(table),
     );
   }
 
@@ -220,15 +223,16 @@ export class TableCatalog implements TableLookup {
   async change(
     name: string,
     change: (entry: CatalogEntry) => TableDefinition,
-    operation: WriteOptions = {},
+    operation?: WriteOptions,
   ): Promise<CatalogEntry> {
+    const status = operation === undefined ? statusForJobs : statusOf;
     const written = await this.#attempt(name, async () => {
       const entry = this.#byName.get(name);
-      if (operation.operationId !== undefined) await this.#bind(operation, name, entry?.table.id);
+      if (operation?.operationId !== undefined) await this.#bind(operation, name, entry?.table.id);
       if (entry === undefined) throw tableNotFound(name);
-      if (statusOf(entry.table) === "DELETING") throw stillInUse(name, "deleted");
+      if (status(entry.table) === "DELETING") throw stillInUse(name, "deleted");
       const table = change(entry);
-      if (statusOf(table) === "CREATING") throw stillInUse(name, "created");
+      if (status(table) === "CREATING") throw stillInUse(name, "created");
       if (table === entry.table) return entry;
       const changed = entry.table.derived === undefined ? this.#markRepaired(table) : table;
       const next = { ...changed, revision: entry.table.revision + 1 };

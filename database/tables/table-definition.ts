@@ -1,6 +1,6 @@
 /** A table's definition in the catalog. Everything else in DescribeTable (status, counts, ARNs) is derived. */
 import type { TableKeyring } from "../../access/sealing/table-keyring.js";
-import { isVectorIndex, type DerivedData, type GlobalIndex } from "./derived-data.js";
+import { globalOf, isVectorIndex, type DerivedData, type GlobalIndex } from "./derived-data.js";
 import type { KeyAttribute, KeySchema } from "../expressions/expressions.js";
 import type { OnDemandThroughput, ProjectionType, Throughput, WarmThroughput } from "./index-settings.js";
 
@@ -98,7 +98,14 @@ export interface TableDefinition {
 }
 
 /** Returns the status that DescribeTable shows. UPDATING appears only in the response to that change. */
-export function statusOf({ deletedAtMs, isLoading }: TableProperties): TableStatus {
+export function statusOf(table: TableProperties): Exclude<TableStatus, "UPDATING"> {
+  const global = globalOf(table);
+  if (global?.leaving === "delete") return "DELETING";
+  return global?.joining === undefined ? statusForJobs(table) : "CREATING";
+}
+
+/** Like `statusOf`, but a region that joins or leaves a global table is ACTIVE, because it is closed only to clients. */
+export function statusForJobs({ deletedAtMs, isLoading }: TableProperties): Exclude<TableStatus, "UPDATING"> {
   if (deletedAtMs !== undefined) return "DELETING";
   return isLoading === true ? "CREATING" : "ACTIVE";
 }
@@ -165,9 +172,12 @@ export function localIndexNamed(table: TableDefinition, name: string): LocalInde
 /** A definition without the id, which the system group assigns when it creates the table. */
 export type TableProperties = Omit<TableDefinition, "id">;
 
-export function withoutKeys({
+/** Returns the definition for a backup: without keys, and without regions, because a restored table is ordinary (G20). */
+export function forBackup({
   keyring: _keyring,
   ...definition
 }: TableDefinition): Omit<TableDefinition, "keyring"> {
-  return definition;
+  if (definition.derived === undefined) return definition;
+  const { global: _global, formerRegions: _former, ...derived } = definition.derived;
+  return { ...definition, derived };
 }

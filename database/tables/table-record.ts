@@ -8,6 +8,7 @@ import type { StoredKeys } from "../../access/sealing/table-keyring.js";
 import { abridged } from "../../core/errors.js";
 import { NUMBER_BYTES, parseRecord, type SystemRecord } from "../../replication/system-group/system-group.js";
 import { DISTANCE_FUNCTIONS } from "./derived-data.js";
+import { regionSchema, sharedRecordSchema } from "./shared-record.js";
 import type { DeletedTable, TableDefinition, TableProperties } from "./table-definition.js";
 
 /** A table definition in its JSON form. */
@@ -81,6 +82,25 @@ const derived = z.looseObject({
   ),
   expiry: z.looseObject({ id: z.number(), state, attribute: text(255) }).exactOptional(),
   archive: z.looseObject({ id: z.string(), hasOldItems: z.boolean() }).exactOptional(),
+  global: z
+    .looseObject({
+      id: z.number(),
+      state,
+      self: z.number(),
+      shared: sharedRecordSchema,
+      pass: z.number(),
+      gaps: z.array(z.number()),
+      recovered: z.number(),
+      joining: z.enum(["announcing", "copying"]).optional(),
+      leaving: z.enum(["delete", "keep"]).optional(),
+      isFrozen: z.boolean(),
+      isProtected: z.boolean(),
+      collected: z
+        .looseObject({ atMs: z.number(), bytes: z.number(), heldBytes: z.number() })
+        .exactOptional(),
+    })
+    .exactOptional(),
+  formerRegions: z.array(regionSchema).exactOptional(),
 });
 
 const deletedSchema = z.looseObject({

@@ -4,6 +4,7 @@ import {
   addStream,
   derivedDataOf,
   disableStream,
+  globalOf,
   latestStream,
   type DerivedData,
   type StreamView,
@@ -70,6 +71,8 @@ export function changedStream(
   const change = { changedBy: table.revision + 1, nowMs };
   const isEnabled = latest !== undefined && latest.disabledAtMs === undefined;
   if (view === undefined) {
+    if (globalOf(table) !== undefined)
+      throw validationError(`The stream of a global table cannot be disabled: TableName: ${table.name}`);
     if (isEnabled) return disableStream(derived, change);
     throw validationError(`Table has no stream to disable: TableName: ${table.name}`);
   }

@@ -60,7 +60,7 @@ export const WARM_THROUGHPUT: Shape = structure("WarmThroughput", {
   WriteUnitsPerSecond: { kind: "integer", javaType: "Long" },
 });
 
-export const GLOBAL_TABLES: Shape = { kind: "unsupported", feature: "Global tables" };
+export const ACROSS_ACCOUNTS: Shape = { kind: "unsupported", feature: "Global tables across accounts" };
 
 const VECTOR_INDEX: Readonly<Record<string, Shape>> = {
   IndexName: INDEX.IndexName,

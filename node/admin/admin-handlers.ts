@@ -9,6 +9,7 @@ import { CoveyError, validationError } from "../../core/errors.js";
 import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 import type { Verifications } from "../../database/backup/records/verifications.js";
 import type { ClusterRestore } from "../../database/cluster-restore/cluster-restore.js";
+import type { Regions } from "../../database/global/regions.js";
 import type { KeyRotation } from "../../database/jobs/key-rotation.js";
 import type { BackupAdmin } from "../composition/backup-admin.js";
 import type { DevMode } from "../composition/dev-mode.js";
@@ -16,6 +17,7 @@ import type { ClusterMonitor } from "../monitor/cluster-monitor.js";
 import type { SecretLoader } from "../security/secret-loader.js";
 import { HttpError } from "./admin-errors.js";
 import { LIVE, type ParsedInput, type RouteName, type RouteOutput } from "./api/routes.js";
+import { globalHandlers } from "./global-handlers.js";
 
 const RESEAL_STEP_MS = 1_000;
 const STORE_WAIT_MS = 30_000;
@@ -62,6 +64,8 @@ export interface AdminServices {
   readonly verifications: () => Pick<Verifications, "start" | "report"> | undefined;
   /** Returns undefined until the node belongs to a cluster. */
   readonly restore: () => ClusterRestore | undefined;
+  /** Returns undefined until the node belongs to a cluster. */
+  readonly regions: () => Regions | undefined;
   /** Undefined if the node has no cluster secret. */
   readonly identities: Identities | undefined;
   readonly verifiesSignatures: boolean;
@@ -159,6 +163,7 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     adoptStore: () => requireCluster(services.backups()).adoptStore(),
     skipLastBackup: (table) => requireCluster(services.backups()).skipLastBackup(table),
     cancelJob: ({ id }) => requireCluster(services.backups()).cancelJob(id),
+    ...globalHandlers(() => requireCluster(services.regions())),
     secret: () => secrets().report(),
     rewrap: async () => ({ rewrapped: await secrets().rewrap() }),
     endLinks: async () => {

@@ -19,6 +19,7 @@ import type { Platform } from "../runtime/platform.js";
 import { LAZY_FORMATS } from "./lazy-formats.js";
 import { objectStoreOf } from "./object-store.js";
 import type { ProcessContext } from "./process-context.js";
+import { httpRegionClient } from "./region-client.js";
 
 export const THREADED_COMPRESSION: Compression = {
   gzip: promisify(gzip),
@@ -63,6 +64,7 @@ export function systemPlatform(
       return bavail * bsize;
     },
     obstacleToGrowth: (partitions) => lackOfFiles(openFilesLimit(), partitions),
+    regionClient: httpRegionClient(clock),
     openBackup: () => ({
       objects: objectStoreOf(config),
       compression: THREADED_COMPRESSION,

@@ -20,6 +20,7 @@ import {
   host,
   optionalCount,
   optionalHost,
+  percent,
   port,
   setting,
   size,
@@ -292,6 +293,11 @@ const requests = {
     range: ["0", "4GiB"],
     summary: "Memory for searching vector indexes; a vector takes one byte per dimension, plus about 100",
     cost: "It is used only as vectors are loaded, and comes on top of the node's other memory. Vectors that [do not fit](vectors.md#size-the-memory) are read from disk for every search, which is hundreds of times slower. With `cores`, this memory is divided among the nodes.",
+  }),
+  globalBacklogPercent: percent(10, 50, {
+    summary:
+      "Share of the disk for the deletions in global tables that an absent region has not received for over a day",
+    cost: "Beyond it, they are forgotten, and replication with that region stops until an operator [ends the gap](global-tables.md#end-a-gap). Give all nodes the same value. The nodes of one `covey start --cores` share it.",
   }),
   admissionCostMax: count(256, {
     range: [32, 1_000_000],

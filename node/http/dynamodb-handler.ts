@@ -366,6 +366,7 @@ export class DynamoDbHandler {
       timeoutMs: undefined,
       session: undefined,
       region: this.#options.usesRequestRegion === true ? signedRegion(exchange.post.headers) : undefined,
+      signedRegion: target.isForwarded ? signedRegion(exchange.post.headers) : undefined,
       trace: exchange.trace,
     });
     return this.#maybeCompressed(exchange.post.headers, contentType, target.hasResponseBody ? body : NO_BODY);

@@ -3,10 +3,10 @@
  * implements are included. An unimplemented operation gets DynamoDB's UnknownOperationException, with an explanatory
  * message added.
  */
-import { operationNamed } from "../../database/operations/index.js";
+import { operationNamed, REGION_OPERATIONS } from "../../database/operations/index.js";
 import type { RequestMetrics, RequestRecorder } from "../metrics/request-metrics.js";
 
-const API_VERSION = "20120810";
+export const API_VERSION = "20120810";
 const DATABASE_PREFIX = `DynamoDB_${API_VERSION}.`;
 
 /** DynamoDB operations that Covey does not support. A test checks this list against docs/compatibility.md. */
@@ -30,6 +30,7 @@ const UNKNOWN = "unknown";
 export interface Target {
   readonly operation: string;
   readonly hasResponseBody: boolean;
+  readonly isForwarded: boolean;
   readonly recorder: RequestRecorder;
 }
 
@@ -38,11 +39,12 @@ export class Targets {
   readonly unknown: RequestRecorder;
 
   constructor(operations: ReadonlySet<string>, metrics: RequestMetrics) {
-    for (const operation of operations) {
-      const { api, hasResponseBody } = operationNamed(operation)!;
+    for (const operation of [...operations, ...REGION_OPERATIONS.map(({ name }) => name)]) {
+      const { api, hasResponseBody, isForwarded = false } = operationNamed(operation)!;
       this.#byHeader.set(`${api}_${API_VERSION}.${operation}`, {
         operation,
         hasResponseBody,
+        isForwarded,
         recorder: metrics.recorder("dynamodb", operation),
       });
     }

@@ -335,6 +335,11 @@ export class ClusterServices {
       clockStepDelayMs: config.clockStepDelayMs,
       keys: { secrets, membersBehind },
       backup: this.#backupDependencies(),
+      regions: {
+        client: platform.regionClient,
+        backlogBytesMax: async () => ((await platform.diskBytes()) * config.globalBacklogPercent) / 100,
+        tuning: tuning.global,
+      },
       indexes: config.indexes,
       logger,
       meter,
@@ -356,6 +361,7 @@ export class ClusterServices {
     });
     secretLoader?.protect(this.#database.jobs.keyRotation);
     secretLoader?.protect(this.#database.backup.stores);
+    secretLoader?.protect(this.#database.regions.links);
   }
 
   /** The partitions as the database uses them. */
@@ -479,7 +485,7 @@ export class ClusterServices {
         if (found.kind === "rowDiffers") logger.error(found, "row differs between replicas");
         else logger.error({ partition: found.partition, err: found.cause }, "replica quarantined");
       },
-      onOutbox: (partition, added) => this.#database?.jobs.feed.notice(partition, added),
+      onOutbox: (partition, added) => this.#database?.jobs.notice(partition, added),
       onEpochMismatch: (peer, partition, epoch) => this.topology.onEpochMismatch(peer, partition, epoch),
     });
   }

@@ -9,6 +9,8 @@ import type { NodeId } from "../../core/ids.js";
 import type { Random, RandomBytes } from "../../core/random.js";
 import type { ArchiveTuning } from "../../database/backup/archive/archive-context.js";
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
+import type { RegionClient } from "../../database/global/links.js";
+import type { GlobalTuning } from "../../database/global/regions.js";
 import type { GossipNetwork } from "../../gossip/sockets.js";
 import type { GossipConfig } from "../../gossip/swim/gossip-config.js";
 import type { ReplicationSettings } from "../../replication/settings.js";
@@ -60,6 +62,7 @@ export interface Platform<T extends PeerNetwork = PeerNetwork> {
   readonly obstacleToGrowth: (partitionCount: number) => string | undefined;
   /** Called once, when the node has entered its cluster. */
   readonly openBackup: () => Pick<BackupDependencies, "objects" | "compression" | "formats" | "scratch">;
+  readonly regionClient: RegionClient;
   readonly tuning?: Tuning;
 }
 
@@ -102,6 +105,7 @@ export interface Tuning {
   readonly linkIdleMs?: number;
   readonly gossip?: Partial<GossipConfig>;
   readonly archive?: Partial<ArchiveTuning>;
+  readonly global?: Partial<GlobalTuning>;
   /** See `BackupDependencies`. */
   readonly pageBytes?: number;
   /** See `FeedDriverOptions`. */

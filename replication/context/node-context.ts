@@ -51,7 +51,7 @@ export interface NodeContext extends NodeParts {
   /** Logs that the state machine threw on a command or that a payload was too large. The command had no effect. */
   readonly onCommandBug: (partition: PartitionId, error: unknown) => void;
   /**
-   * Called when new outbox rows may be readable from a local replica's view. If given, `added` holds all outbox rows
+   * Called when new outbox or queue rows may be readable from a local replica's view. If given, `added` holds all such rows
    * applied since the last call, in log order, as views into log entries.
    */
   readonly onOutbox: (partition: PartitionId, added?: readonly Row[]) => void;

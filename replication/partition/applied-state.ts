@@ -4,7 +4,7 @@
  */
 import { CoveyError, isTransient } from "../../core/errors.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
-import { RecordKind } from "../../core/record-kind.js";
+import { isOutgoing } from "../../core/record-kind.js";
 import { MISS, type RowCache } from "../../storage/cache/row-cache.js";
 import type { Family, Reader, Row } from "../../storage/store.js";
 import { OversizedError, PAYLOAD_BYTES_MAX } from "../message-limits.js";
@@ -49,7 +49,7 @@ export interface AppliedStateOptions {
   /** Called when applied effects become readable. The list of effects is empty if `listsEffects` is false. */
   readonly onVisible: OnApplied;
   readonly listsEffects: boolean;
-  /** Called when outbox rows become readable. See `NodeContext.onOutbox`. */
+  /** Called when outbox or queue rows become readable. See `NodeContext.onOutbox`. */
   readonly onOutbox: (added?: readonly Row[]) => void;
   /** Called when a pause ends, since there may be entries to apply. */
   readonly wake: () => void;
@@ -162,7 +162,7 @@ export class AppliedState {
       if (decoded.kind !== "write") continue;
       for (const { key, value, end } of decoded.effects) {
         if (listsEffects) effects.push({ key, value });
-        if (key[0] === RecordKind.outbox && value !== undefined) outbox.push({ key, value });
+        if (isOutgoing(key) && value !== undefined) outbox.push({ key, value });
         if (isLockKey(key)) locked.push({ key, value });
         const stored = value === undefined ? undefined : withVersion(entry.index, value);
         const mutation = { family, key, value: stored, end };

@@ -81,5 +81,10 @@ export class Overlay {
 }
 
 function isNeverRead(kind: number): boolean {
-  return kind === RecordKind.stream || kind === RecordKind.outbox || kind === RecordKind.change;
+  return (
+    kind === RecordKind.stream ||
+    kind === RecordKind.outbox ||
+    kind === RecordKind.change ||
+    kind === RecordKind.queue
+  );
 }

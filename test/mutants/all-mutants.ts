@@ -3,6 +3,7 @@ import { DERIVED_DATA_MUTANTS } from "./derived-data-mutants.js";
 import { CACHE_MUTANTS } from "./cache-mutants.js";
 import { CAPACITY_MUTANTS } from "./capacity-mutants.js";
 import { CATALOG_MUTANTS } from "./catalog-mutants.js";
+import { GLOBAL_MUTANTS } from "./global-mutants.js";
 import knownSeeds from "./known-seeds.json" with { type: "json" };
 import { LOG_MUTANTS } from "./log-mutants.js";
 import knownTests from "./known-tests.json" with { type: "json" };
@@ -34,4 +35,5 @@ export const ALL_MUTANTS: readonly Mutant[] = [
   ...BACKUP_MUTANTS,
   ...SPLIT_MUTANTS,
   ...VECTOR_MUTANTS,
+  ...GLOBAL_MUTANTS,
 ].map((mutant) => ({ ...mutant, seed: KNOWN_SEEDS[mutant.name], test: KNOWN_TESTS[mutant.name] }));

@@ -89,7 +89,7 @@ export const CATALOG_MUTANTS: readonly Mutant[] = [
   mutant(
     "F8",
     "a late attempt at DeleteTable deletes the next table",
-    patch(CATALOG, "if (operation.operationId !== undefined)", "if (false)"),
+    patch(CATALOG, "if (operation?.operationId !== undefined)", "if (false)"),
   ),
   mutant(
     "F8",

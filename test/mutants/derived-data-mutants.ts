@@ -178,10 +178,7 @@ export const DERIVED_DATA_MUTANTS: readonly Mutant[] = [
   mutant(
     "X13",
     "a write that changes only bytes leaves a stream record",
-    patch(
-      CHANGES,
-      "if (before !== undefined && after !== undefined && sameValue({ M: before.item }, { M: after.item })) return;",
-    ),
+    patch(CHANGES, "if (isSameItem(before?.item, after?.item)) return;"),
   ),
   mutant(
     "X15",

@@ -13,6 +13,7 @@ import type { PartitionReplica } from "../../replication/partition/partition-rep
 import type { PartitionRequests } from "../../replication/partitions.js";
 import { memberOf, type Topology } from "../../ring/topology.js";
 import { InvariantViolation } from "../checkers/violation.js";
+import { NO_REGIONS } from "../support/backup-dependencies.js";
 import { cacheBytesOf } from "../support/cache-budgets.js";
 import { seededBytes } from "../support/seeded-keys.js";
 import { SimulatedNode, type ApiResponse, type Attempt, type NodeEnvironment, type Outcome } from "./node.js";
@@ -54,6 +55,8 @@ export interface ClusterOptions extends ProcessOptions {
   readonly clockStepDelayMs?: number;
   /** The nodes' names are this and a number. Defaults to "n". */
   readonly prefix?: string;
+  /** Defaults to that of a real node. */
+  readonly region?: string;
   /** By default, the cluster has a store of its own. */
   readonly objects?: SimulatedObjectStore;
   /** Receives the nodes' log. */
@@ -69,6 +72,7 @@ export class SimulatedCluster extends ProcessGroup<SimulatedNode, ClusterOptions
   /** Set if the seed is even. All clusters of a world have the same. */
   readonly secret: ClusterSecret | undefined;
   diskBytes = 2 ** 40;
+  regionClient: NodeEnvironment["regionClient"] = () => NO_REGIONS.client;
   /** The build of the nodes that `add` adds. */
   build: Build = THIS_BUILD;
   /** Each is called at every start of a node, and their results are merged. */
@@ -238,6 +242,7 @@ export class SimulatedCluster extends ProcessGroup<SimulatedNode, ClusterOptions
       ...{ ...DEFAULTS, name, host, zone, replicationFactor, partitions: partitionCount },
       machine: `machine-${number % machineCount}`,
       seeds: this.present.slice(0, options.seedCount).map((seed) => `${seed.host}:${DEFAULTS.gossipPort}`),
+      ...(options.region !== undefined && { region: options.region }),
       expect: mayForm ? nodeCount : 0,
       requestTimeoutMs: node.settings.requestTimeoutMs,
       cacheBytes: options.cacheBytes ?? cacheBytesOf(this.world.seed),

@@ -11,6 +11,7 @@ import { nextBetween, type RandomBytes } from "../../core/random.js";
 import type { StartError } from "../../core/start-error.js";
 import { THIS_BUILD, type Build } from "../../core/version.js";
 import type { DatabaseWithJobs } from "../../database/create-database.js";
+import type { RegionClient } from "../../database/global/links.js";
 import type { TableCatalog } from "../../database/tables/table-catalog.js";
 import { NO_METER } from "../../database/tables/table-meter.js";
 import { Admission } from "../../node/admission/admission.js";
@@ -60,6 +61,8 @@ export interface NodeEnvironment extends Environment {
   readonly secret: ClusterSecret | undefined;
   /** The size of each node's disk. */
   readonly diskBytes: number;
+  /** Returns the way to other clusters, for the process with this clock. */
+  readonly regionClient: (clock: SimulatedClock) => RegionClient;
   nodeOf(name: string): SimulatedNode;
   /** These two are called at every start. */
   configOf(node: SimulatedNode): NodeConfig;
@@ -458,6 +461,7 @@ export class SimulatedNode extends SimulatedProcess {
         formats: INLINE_FORMATS,
         scratch: new MemoryScratch(),
       }),
+      regionClient: cluster.regionClient(clock),
       tuning: cluster.tuningOf(this),
     };
   }

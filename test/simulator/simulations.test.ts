@@ -76,6 +76,18 @@ const CASES: readonly (readonly [Simulation, seeds: number, work: Readonly<Recor
     8,
     { "vectors: strong searches": 10, "vectors: final searches": 18, "splits: seals amid faults": 0 },
   ],
+  [
+    "global",
+    10,
+    {
+      "global: writes": 30,
+      "global: merges": 20,
+      "global: conflicts": 1,
+      "global: watermarks": 3,
+      "global: collected": 1,
+      "global: departures": 0,
+    },
+  ],
   ["move", MOVE_FAULTS.length, { crashInMove: 0.9, "registers: ok": 20 }],
   ["bootstrap", 100, { "nodes that formed a cluster": 1 }],
 ];

@@ -13,6 +13,7 @@ import { backups } from "./workloads/backups/backups.js";
 import { capacity } from "./workloads/capacity.js";
 import { catalog } from "./workloads/catalog/catalog.js";
 import { exportsAndImports } from "./workloads/exports.js";
+import { globalTables } from "./workloads/global/global-tables.js";
 import { indexes } from "./workloads/indexes/indexes.js";
 import { keys } from "./workloads/keys.js";
 import { membership } from "./workloads/membership.js";
@@ -28,6 +29,7 @@ export const WORKLOADS = [
   membership,
   upgrade,
   splits,
+  globalTables,
   registers,
   transactions,
   synchronous,
@@ -86,7 +88,7 @@ const TABLE = {
   upgrade: aimed("an upgrade is finished while nodes crash, go back to the old build and join", upgrade),
   splits: simulation(
     "partitions split under one to three other workloads",
-    WORKLOADS.filter((one) => one !== vectors),
+    WORKLOADS.filter((one) => one !== vectors && one !== globalTables),
     {
       count: [1, 3],
       always: splits,
@@ -94,6 +96,11 @@ const TABLE = {
     },
   ),
   vectors: aimed("vector searches against an exact search, while partitions split", splits, vectors),
+  global: aimed(
+    "a global table in two or three clusters, with cuts, wrong clocks and splits",
+    splits,
+    globalTables,
+  ),
   move: {
     summary: "every fault at every step of a move; consecutive seeds go through these cases",
     run: runMoveFault,

@@ -1,6 +1,7 @@
 import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
 import { CLUSTER_VERSIONS } from "../../core/version.js";
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
+import type { RegionDependencies } from "../../database/global/regions.js";
 import { ChangeRows } from "../../database/replica/change-rows.js";
 import { LAZY_FORMATS } from "../../node/composition/lazy-formats.js";
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
@@ -36,3 +37,9 @@ export function backupDependencies(
     ...overrides,
   };
 }
+
+/** For a database that has no links. */
+export const NO_REGIONS: RegionDependencies = {
+  client: () => Promise.reject(new Error("this database has no links")),
+  backlogBytesMax: () => Promise.resolve(Infinity),
+};

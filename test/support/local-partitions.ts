@@ -3,7 +3,7 @@ import { bytesToMapKey } from "../../core/bytes.js";
 import type { Clock } from "../../core/clock.js";
 import { PartitionMap } from "../../core/partition-map.js";
 import { POSITION_NONE, type Position } from "../../core/position.js";
-import { RecordKind } from "../../core/record-kind.js";
+import { isOutgoing } from "../../core/record-kind.js";
 import { TOKEN_COUNT } from "../../core/token.js";
 import { CoveyError } from "../../core/errors.js";
 import type { FeedDriver } from "../../database/jobs/feed/feed-driver.js";
@@ -308,7 +308,7 @@ export class LocalPartitions implements Partitions, PartitionRouter, Replicas {
       await view.apply(evaluation.effects, position.index);
       this.#positions[partition] = position;
       const added = evaluation.effects.flatMap(({ key, value }) =>
-        key[0] === RecordKind.outbox && value !== undefined ? [{ key, value }] : [],
+        isOutgoing(key) && value !== undefined ? [{ key, value }] : [],
       );
       if (added.length > 0) this.onOutbox?.(partition, added);
       if (id !== undefined) this.#results.set(id, { command, result: evaluation.result });

@@ -2,14 +2,13 @@
 import { setImmediate } from "node:timers/promises";
 import type { ManualClock } from "./manual-clock.js";
 
+type Advancing = Pick<ManualClock, "nowMs" | "advance">;
+
 const STEP_MS = 100;
 const VIRTUAL_MS_MAX = 600_000;
 
 /** Advances the clock until `condition` holds. Throws after ten minutes of virtual time. */
-export async function runUntil(
-  clock: ManualClock,
-  condition: () => boolean | Promise<boolean>,
-): Promise<void> {
+export async function runUntil(clock: Advancing, condition: () => boolean | Promise<boolean>): Promise<void> {
   for (let elapsedMs = 0; elapsedMs < VIRTUAL_MS_MAX; elapsedMs += STEP_MS) {
     await setImmediate();
     if (await condition()) return;
@@ -19,7 +18,7 @@ export async function runUntil(
 }
 
 /** Advances the clock until `work` settles, and settles like it. */
-export async function runThrough<T>(clock: ManualClock, work: Promise<T>): Promise<T> {
+export async function runThrough<T>(clock: Advancing, work: Promise<T>): Promise<T> {
   let isSettled = false;
   const settle = (): boolean => (isSettled = true);
   void work.then(settle, settle);
@@ -27,7 +26,7 @@ export async function runThrough<T>(clock: ManualClock, work: Promise<T>): Promi
   return await work;
 }
 
-export async function runFor(clock: ManualClock, durationMs: number): Promise<void> {
+export async function runFor(clock: Advancing, durationMs: number): Promise<void> {
   const endMs = clock.nowMs + durationMs;
   await runUntil(clock, () => clock.nowMs >= endMs);
 }

@@ -13,6 +13,7 @@ import { decodePosition } from "../../core/position.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { FedChange } from "../../database/commands/feed-command.js";
 import { encodeCommand } from "../../database/commands/write-command.js";
+import type { RegionDependencies } from "../../database/global/regions.js";
 import {
   positionBytesOfOutboxKey,
   rowKeyOfOutboxKey,
@@ -44,7 +45,7 @@ import { LocalPartitions, LocalSystemGroup, unevenMap } from "./local-partitions
 import { ManualClock } from "./manual-clock.js";
 import { MemoryStore } from "./memory-store.js";
 import { seededKeys } from "./seeded-keys.js";
-import { backupDependencies } from "./backup-dependencies.js";
+import { backupDependencies, NO_REGIONS } from "./backup-dependencies.js";
 import { MemoryObjectStore } from "./memory-objects.js";
 import type { VectorCache } from "../../database/vectors/vector-cache.js";
 import { vectorCacheOf } from "./vector-cache.js";
@@ -92,6 +93,7 @@ export class SingleNode {
       readonly lastRecovery?: () => number;
       /** By default, the node has the store `objects` to itself. */
       readonly backup?: Partial<BackupDependencies>;
+      readonly regions?: Partial<RegionDependencies>;
       /** Defaults to true. */
       readonly encryptAtRest?: boolean;
     } = {},
@@ -127,7 +129,7 @@ export class SingleNode {
     });
     const partitions = new LocalPartitions(store, machine, this.clock, map);
     this.partitions = partitions;
-    partitions.onOutbox = (partition, added) => this.feeding.notice(partition, added);
+    partitions.onOutbox = (partition, added) => this.database.jobs.notice(partition, added);
     const log = (fields: object, message: string): void => void this.logged.push({ ...fields, message });
     const context = {
       partitions,
@@ -151,6 +153,7 @@ export class SingleNode {
         ...options.backup,
       }),
       ...context,
+      regions: { ...NO_REGIONS, ...options.regions },
       vectors: this.vectors,
       local: partitions,
       lastRecovery: () => this.lastRecovery,

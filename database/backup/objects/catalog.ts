@@ -24,7 +24,7 @@ import { DamagedObjectError, OBJECT_BYTES_MAX } from "../../../core/object-store
 import { CLUSTER_VERSION_0_2 } from "../../../core/version.js";
 import type { SystemGroup } from "../../../replication/system-group/system-group.js";
 import type { TableCatalog } from "../../tables/table-catalog.js";
-import { withoutKeys, type TableDefinition } from "../../tables/table-definition.js";
+import { forBackup, type TableDefinition } from "../../tables/table-definition.js";
 import { tableSchema, type StoredTable } from "../../tables/table-record.js";
 import { STORE_RECORD_KEY } from "../store/backup-stores.js";
 import {
@@ -163,7 +163,7 @@ export class CatalogWriter {
     const { parts } = this.#tableParts;
     const live = tables.all().filter(({ deletedAtMs }) => deletedAtMs === undefined);
     for (const table of live.filter((one) => !parts.has(one)))
-      parts.set(table, { ...partOf({ tables: [withoutKeys(table)], identities: [] }), table: table.name });
+      parts.set(table, { ...partOf({ tables: [forBackup(table)], identities: [] }), table: table.name });
     const identities = (["Policy", "Group", "User", "Role"] as const).flatMap((kind) =>
       account()
         .all(kind)

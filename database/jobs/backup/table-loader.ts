@@ -12,7 +12,6 @@ import {
   type PartitionRouter,
 } from "../../../replication/partitions.js";
 import { NO_CLAUSES } from "../../commands/clauses.js";
-import { decodeBackfillResult } from "../../commands/derived-commands.js";
 import type { PutCommand } from "../../commands/item-command.js";
 import {
   decodeLoadResult,
@@ -22,8 +21,8 @@ import {
   type LoadCommand,
   type LoadResult,
 } from "../../commands/load-command.js";
-import { encodeCommand } from "../../commands/write-command.js";
 import { itemKey, tokenOfItemKey } from "../../records/record-key.js";
+import { backfillItem } from "../../tables/backfill-item.js";
 import { derivedDataOf } from "../../tables/derived-data.js";
 import { indexCountOf, type TableDefinition } from "../../tables/table-definition.js";
 import { addressOfItem } from "../../tables/table-key.js";
@@ -133,7 +132,10 @@ export class TableLoader {
         continue;
       }
       for (const put of puts.slice(0, result.count))
-        if (needsBackfill(put, indexCount)) await this.#backfill(partitions, partition, put.key);
+        if (needsBackfill(put, indexCount))
+          await backfillItem(partitions, partition, { table: this.#table, key: put.key }, () =>
+            this.#attempt.pause(PAUSE_MS),
+          );
       sent += result.count;
       countMax = Math.ceil(COMMAND_ROWS_MAX / (1 + indexCount));
     }
@@ -147,20 +149,6 @@ export class TableLoader {
     const { id: tableId, keyring } = this.#table;
     const command = encodeLoad({ kind: "load", tableId, ...load }, keyring?.lookup);
     return decodeLoadResult(await partitions.write(partition, command, REPEATABLE));
-  }
-
-  /** Builds one item's global index rows, each in an entry of its own. */
-  async #backfill(partitions: Partitions, partition: PartitionId, key: Uint8Array): Promise<void> {
-    for (const { id: derivedId } of derivedDataOf(this.#table).globalIndexes) {
-      const repair = { kind: "backfill", purpose: "repair", tableId: this.#table.id, derivedId } as const;
-      const command = encodeCommand({ ...repair, items: [{ key }] });
-      for (;;) {
-        const { kind } = decodeBackfillResult(await partitions.write(partition, command, REPEATABLE));
-        if (kind === "backfilled") break;
-        if (kind === "notAdopted") throw refusedBy(partition);
-        await this.#attempt.pause(PAUSE_MS);
-      }
-    }
   }
 }
 

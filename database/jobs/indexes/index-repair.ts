@@ -1,7 +1,7 @@
 /** Schedules index repairs (table-repair.ts): after an unsafe recovery, and as a weekly scrub. */
 import type { Epoch } from "../../../core/ids.js";
 import { derivedDataOf } from "../../tables/derived-data.js";
-import { statusOf, type TableDefinition } from "../../tables/table-definition.js";
+import { statusForJobs, type TableDefinition } from "../../tables/table-definition.js";
 import {
   tableTask,
   type Attempt,
@@ -115,7 +115,7 @@ export class IndexRepair implements Job<TableTask> {
   }
 
   #isOutstanding(table: TableDefinition): boolean {
-    if (statusOf(table) !== "ACTIVE") return false;
+    if (statusForJobs(table) !== "ACTIVE") return false;
     if (this.#needsRepair(table)) return true;
     const { repairedAtMs = table.createdAtMs } = derivedDataOf(table);
     // A time far in the future comes from a clock that was ahead.

@@ -8,13 +8,7 @@ import type { Position } from "../../../core/position.js";
 import type { Partitions, PartitionRequests } from "../../../replication/partitions.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
 import { decodeKeys } from "../../commands/read-result.js";
-import {
-  backfillKey,
-  indexStatisticsKey,
-  OUTBOX_RANGE,
-  outboxPrefix,
-  rangeOfDerived,
-} from "../../records/derived-key.js";
+import { backfillKey, indexStatisticsKey, OUTBOX_RANGE, outboxPrefix } from "../../records/derived-key.js";
 import { rangeOfPrefix, type KeyRange } from "../../records/record-key.js";
 import { INDEX_KINDS } from "../../replica/index-kinds.js";
 import { sweepRanges } from "../../tables/range-sweep.js";
@@ -32,7 +26,7 @@ export async function sweepDerivedData(
   step: Step,
 ): Promise<void> {
   const rangesOf = (derivedId: number): readonly KeyRange[] => [
-    ...INDEX_KINDS.map(({ recordKind }) => rangeOfDerived(recordKind, tableId, derivedId)),
+    ...INDEX_KINDS.flatMap((kind) => kind.rangesOf(tableId, derivedId)),
     rangeOfPrefix(indexStatisticsKey(tableId, derivedId)),
     rangeOfPrefix(backfillKey(tableId, derivedId)),
   ];

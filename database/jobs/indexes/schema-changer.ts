@@ -32,7 +32,6 @@ const PARTITION_CONCURRENCY = 8;
 /** Poll interval while a backfilled index waits for the table's indexes to be repaired. */
 const REPAIR_POLL_MS = 1_000;
 
-/** An index whose rows this job backfills or sweeps. */
 export class SchemaChanger implements Job<TableTask> {
   readonly name = "schema-change";
   readonly owner = "firstReplica";

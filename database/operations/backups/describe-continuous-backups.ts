@@ -10,6 +10,7 @@ export const describeContinuousBackups: Operation<{ readonly TableName: string }
   name: "DescribeContinuousBackups",
   describesCatalog: true,
   api: "DynamoDB",
+  isForwarded: true,
   effect: "read",
   resultBytesMax: () => 0,
   hasResponseBody: true,

@@ -5,44 +5,15 @@ import type { Commit } from "../../jobs/bulk/bulk-jobs.js";
 import type { RestoreState } from "../../backup/records/load-jobs.js";
 import type { RequestContext } from "../../database.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
-import { secondaryIndexesOf, vectorIndexesOf, type GlobalIndex } from "../../tables/derived-data.js";
-import type { OnDemandThroughput, Throughput } from "../../tables/index-settings.js";
-import {
-  statusOf,
-  usedAttributes,
-  type BillingMode,
-  type RestoreOrigin,
-  type TableProperties,
-} from "../../tables/table-definition.js";
-import {
-  describeIndexSchema,
-  describeTable,
-  describeVectorSchema,
-  tableArn,
-  tableKeySchema,
-} from "../../tables/table-description.js";
-import type { OnDemandSpec, ProvisionedThroughput } from "../../validation/billing.js";
-import type { GlobalIndexSpec, IndexSpec } from "../../validation/index-spec.js";
+import { statusOf, type RestoreOrigin, type TableProperties } from "../../tables/table-definition.js";
+import { describeTable, tableArn } from "../../tables/table-description.js";
 import * as members from "../../validation/members.js";
-import { invalid } from "../../validation/problems.js";
 import type { Shape } from "../../validation/shape.js";
 import * as tableMembers from "../../validation/table-members.js";
-import { schemaAttributes } from "../../validation/table-spec.js";
-import type { VectorIndexSpec } from "../../validation/vector-spec.js";
 import type { OperationPermission, Services } from "../operation.js";
-import { newTable, type CreateTableRequest } from "../tables/create-table.js";
+import { newTable } from "../tables/create-table.js";
+import { creationRequest, type RestoreRequest } from "../tables/table-copy.js";
 import { beforeDeadline } from "./deadline.js";
-
-export interface RestoreRequest {
-  readonly TargetTableName: string;
-  readonly BillingModeOverride?: BillingMode;
-  readonly GlobalSecondaryIndexOverride?: readonly GlobalIndexSpec[];
-  readonly LocalSecondaryIndexOverride?: readonly IndexSpec[];
-  readonly VectorIndexOverride?: readonly VectorIndexSpec[];
-  readonly ProvisionedThroughputOverride?: ProvisionedThroughput;
-  readonly OnDemandThroughputOverride?: OnDemandSpec;
-  readonly SSESpecificationOverride?: CreateTableRequest["SSESpecification"];
-}
 
 export const OVERRIDES: Readonly<Record<string, Shape>> = {
   BillingModeOverride: tableMembers.BILLING_MODE,
@@ -116,72 +87,4 @@ function refuseTakenName(name: string, { tables }: Services): void {
   if (statusOf(table) === "ACTIVE")
     throw new CoveyError("TableAlreadyExistsException", `Table already exists: ${name}`);
   throw new CoveyError("TableInUseException", `Table is being created or deleted: ${name}`);
-}
-
-/** Returns the CreateTable request for a copy of `source`. It has no tags, TTL, stream, policy or deletion protection. */
-function creationRequest(source: BackedUpTable, request: RestoreRequest): CreateTableRequest {
-  const mode = request.BillingModeOverride ?? source.billingMode;
-  /** The source's capacity settings apply only if its billing mode does. */
-  const capacityOf = (from: Pick<GlobalIndex, "throughput" | "onDemandThroughput"> | undefined) =>
-    from === undefined || mode !== source.billingMode ? {} : capacityMembers(mode, from);
-  const sourceIndexes = secondaryIndexesOf(source).filter(({ state }) => state !== "closing");
-  const global = (
-    request.GlobalSecondaryIndexOverride ?? sourceIndexes.map((index) => describeIndexSchema(source, index))
-  ).map((index) => ({ ...capacityOf(sourceIndexes.find(({ name }) => name === index.IndexName)), ...index }));
-  const local = localIndexesOf(source, request);
-  const KeySchema = tableKeySchema(source);
-  const vector =
-    request.VectorIndexOverride ??
-    vectorIndexesOf(source)
-      .filter(({ state }) => state !== "closing")
-      .map(describeVectorSchema);
-  const needed = schemaAttributes([{ KeySchema }, ...local, ...global, ...vector]);
-  const { ProvisionedThroughputOverride: provisioned, OnDemandThroughputOverride: onDemand } = request;
-  const encryption = request.SSESpecificationOverride ?? encryptionOf(source);
-  return {
-    TableName: request.TargetTableName,
-    KeySchema,
-    AttributeDefinitions: usedAttributes(source)
-      .filter(({ name }) => needed.has(name))
-      .map(({ name, type }) => ({ AttributeName: name, AttributeType: type })),
-    ...(local.length > 0 && { LocalSecondaryIndexes: local }),
-    ...(global.length > 0 && { GlobalSecondaryIndexes: global }),
-    ...(vector.length > 0 && { VectorIndexes: vector }),
-    BillingMode: mode,
-    ...capacityOf(source),
-    ...(provisioned && { ProvisionedThroughput: provisioned }),
-    ...(onDemand && { OnDemandThroughput: onDemand }),
-    ...(encryption && { SSESpecification: encryption }),
-    ...(source.tableClass !== undefined && { TableClass: source.tableClass }),
-  };
-}
-
-/** A local index must be one of the source's, because only those keys are known to be valid in every item. */
-function localIndexesOf(source: BackedUpTable, request: RestoreRequest): readonly IndexSpec[] {
-  const indexes = request.LocalSecondaryIndexOverride;
-  for (const { IndexName: name, KeySchema: keys } of indexes ?? [])
-    if (!source.localIndexes.some(({ sort }) => sort.name === keys[1]?.AttributeName))
-      throw invalid(`Index ${name} does not match a local secondary index of the source table`);
-  return indexes ?? source.localIndexes.map((index) => describeIndexSchema(source, index));
-}
-
-function capacityMembers(
-  mode: BillingMode,
-  from: { readonly throughput: Throughput; readonly onDemandThroughput?: OnDemandThroughput | undefined },
-): Pick<GlobalIndexSpec, "ProvisionedThroughput" | "OnDemandThroughput"> {
-  const { readUnits = 0, writeUnits = 0 } =
-    (mode === "PROVISIONED" ? from.throughput : from.onDemandThroughput) ?? {};
-  if (mode === "PROVISIONED")
-    return { ProvisionedThroughput: { ReadCapacityUnits: readUnits, WriteCapacityUnits: writeUnits } };
-  const limits = {
-    ...(readUnits > 0 && { MaxReadRequestUnits: readUnits }),
-    ...(writeUnits > 0 && { MaxWriteRequestUnits: writeUnits }),
-  };
-  return readUnits > 0 || writeUnits > 0 ? { OnDemandThroughput: limits } : {};
-}
-
-function encryptionOf({ describedEncryption }: BackedUpTable): CreateTableRequest["SSESpecification"] {
-  if (describedEncryption?.isEnabled !== true) return undefined;
-  const { kmsKeyId } = describedEncryption;
-  return { Enabled: true, ...(kmsKeyId !== undefined && { SSEType: "KMS", KMSMasterKeyId: kmsKeyId }) };
 }

@@ -4,9 +4,10 @@ import { tableArn } from "../../tables/table-description.js";
 import { structure } from "../../validation/shape.js";
 import * as tableMembers from "../../validation/table-members.js";
 import type { Operation } from "../operation.js";
+import type { RestoreRequest } from "../tables/table-copy.js";
 import { BACKUP_ARN, backupPermission, checkBackupArn } from "./backup-members.js";
 import { beforeDeadline } from "./deadline.js";
-import { OVERRIDES, startRestore, targetPermissions, type RestoreRequest } from "./restore-members.js";
+import { OVERRIDES, startRestore, targetPermissions } from "./restore-members.js";
 
 const ACTION = "dynamodb:RestoreTableFromBackup";
 

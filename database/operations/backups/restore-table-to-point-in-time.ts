@@ -8,8 +8,9 @@ import { tableNameOf } from "../../validation/table-name.js";
 import type { Operation, Services } from "../operation.js";
 import { permissionOn, targetOf } from "../permissions/table-permissions.js";
 import { checkArnScope } from "../resource-arn.js";
+import type { RestoreRequest } from "../tables/table-copy.js";
 import { activeTable } from "./backup-members.js";
-import { OVERRIDES, startRestore, targetPermissions, type RestoreRequest } from "./restore-members.js";
+import { OVERRIDES, startRestore, targetPermissions } from "./restore-members.js";
 
 interface PointInTimeRequest extends RestoreRequest {
   readonly SourceTableArn?: string;

@@ -21,6 +21,7 @@ const DAYS_MAX = 35;
 export const updateContinuousBackups: Operation<UpdateContinuousBackupsRequest> = {
   name: "UpdateContinuousBackups",
   api: "DynamoDB",
+  isForwarded: true,
   effect: "definition",
   audit: {
     request: {

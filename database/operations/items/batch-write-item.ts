@@ -5,6 +5,7 @@ import { bytesToMapKey } from "../../../core/bytes.js";
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import { canonicalAttributes, canonicalItem } from "../../../core/items/item-codec.js";
 import { ITEM_BYTES_MAX } from "../../../core/items/item-size.js";
+import { refuseIfFrozen } from "../../replica/versions.js";
 import { consumedCapacity, mergeIndexUnits, type ReturnConsumedCapacity } from "../../responses/capacity.js";
 import {
   itemCollectionMetrics,
@@ -129,6 +130,8 @@ export const batchWriteItem: Operation<BatchWriteItemRequest> = {
     const tables = tablesOf(services.tables, request.RequestItems);
     const placed = writes.map((write) => place(write, tables.get(write.tableName)!, context));
     refuseDuplicates(placed);
+    // Refuse before any other table is written. A retry must reach the partitions, which know its first outcome.
+    if (context.retry !== true) tables.forEach(refuseIfFrozen);
     for (const { table, address, item } of placed)
       services.traffic.countItem("writes", table, address.token, item);
     const accesses = placed.map(({ table, command }) => writeAccess(table, command));

@@ -16,7 +16,7 @@ import { tableNameOf } from "../../validation/table-name.js";
 import type { OperationPermission, Services } from "../operation.js";
 import { partsOfStreamArn } from "../resource-arn.js";
 
-export type Action = `dynamodb:${string}`;
+export type Action = `dynamodb:${string}` | "covey:Replicate";
 
 /** A table or index that a request names. */
 export interface Target {

@@ -27,7 +27,9 @@ export function recordsJson(records: readonly StreamPageRecord[], shard: Shard):
   let text = "[";
   records.forEach((record, i) => {
     if (i > 0) text += ",";
-    const { itemKey, timeMs, hadOld, hasNew, byService, oldImage } = decodeStreamRecordHead(record.head);
+    const { itemKey, timeMs, hadOld, hasNew, byService, oldImage, origin } = decodeStreamRecordHead(
+      record.head,
+    );
     const add = (name: string, stored: Uint8Array | undefined): void => {
       if (stored === undefined) return;
       pieces.push(
@@ -52,7 +54,7 @@ export function recordsJson(records: readonly StreamPageRecord[], shard: Shard):
       itemSize(keys) + (newImage ? sizeOfStored(newImage) : 0) + (oldImage ? sizeOfStored(oldImage) : 0);
     text +=
       `,"SequenceNumber":"${sequenceNumber}","SizeBytes":${size},"StreamViewType":"${shard.stream.view}"}` +
-      `${byService ? SERVICE : ""}}`;
+      `${byService ? SERVICE : ""}${origin ? `,"covey":${JSON.stringify(origin)}` : ""}}`;
   });
   pieces.push(Buffer.from(`${text}]`, "utf8"));
   return pieces;

@@ -55,8 +55,8 @@ export const createTable: Operation<CreateTableRequest> = {
     Tags: members.TAGS,
     ResourcePolicy: members.TEXT,
     WarmThroughput: tableMembers.WARM_THROUGHPUT,
-    GlobalTableSourceArn: tableMembers.GLOBAL_TABLES,
-    GlobalTableSettingsReplicationMode: tableMembers.GLOBAL_TABLES,
+    GlobalTableSourceArn: tableMembers.ACROSS_ACCOUNTS,
+    GlobalTableSettingsReplicationMode: tableMembers.ACROSS_ACCOUNTS,
     VectorIndexes: tableMembers.VECTOR_INDEXES,
   }),
   checkFirst: refuseMissingName,
@@ -110,7 +110,7 @@ export async function newTable(request: CreateTableRequest, services: Services):
  * Creates the table. If a DELETING table still has the name, first closes that one from here, because the node that
  * deleted it may be down. Throws ResourceInUseException if that takes too long (F1).
  */
-async function createWhenFree(
+export async function createWhenFree(
   table: TableProperties,
   context: RequestContext,
   services: Services,

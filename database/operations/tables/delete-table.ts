@@ -1,8 +1,9 @@
 import { CoveyError, validationError } from "../../../core/errors.js";
+import { beginLeaving, isGlobal } from "../../global/global-table.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import { derivedDataOf } from "../../tables/derived-data.js";
 import type { CatalogEntry } from "../../tables/table-catalog.js";
-import { unclosedTable, type TableDefinition } from "../../tables/table-definition.js";
+import { statusOf, unclosedTable, type TableDefinition } from "../../tables/table-definition.js";
 import { describeTable } from "../../tables/table-description.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
@@ -23,6 +24,7 @@ const OMITTED: ReadonlySet<string> = new Set([
 export const deleteTable: Operation<{ readonly TableName: string }> = {
   name: "DeleteTable",
   api: "DynamoDB",
+  isForwarded: true,
   effect: "definition",
   audit: { request: { tableName: "TableName" } },
   resultBytesMax: () => 0,
@@ -37,19 +39,22 @@ export const deleteTable: Operation<{ readonly TableName: string }> = {
     let archived: TableDefinition | undefined;
     const mark = ({ table }: CatalogEntry): TableDefinition => {
       refuseIfKept(table, services);
+      // G15: the other regions must get all writes first.
+      if (isGlobal(table)) return beginLeaving(table, "delete");
       const needsArchive = table.recovery !== undefined && table.id !== archived?.id;
       return needsArchive ? table : { ...table, deletedAtMs: clock.wallMs() };
     };
     let { table } = await tables.change(request.TableName, mark, context);
     // B11: the system backup needs a running archive. A node of release 0.1.0 opens none for a DELETING table.
-    while (table.deletedAtMs === undefined) {
+    while (statusOf(table) !== "DELETING") {
       await backup.archiver.start(table);
       archived = table;
       ({ table } = await tables.change(request.TableName, mark, context));
     }
     const described = Object.entries(describeTable(services.config, table, "DELETING"));
     const description = Object.fromEntries(described.filter(([member]) => !OMITTED.has(member)));
-    services.sweepTable(unclosedTable(table)!);
+    const deleted = unclosedTable(table);
+    if (deleted !== undefined) services.sweepTable(deleted);
     return jsonResponse({ TableDescription: description });
   },
 };

@@ -1,3 +1,4 @@
+import { describeReplicas } from "../../global/replica-description.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import { statusOf } from "../../tables/table-definition.js";
 import { describeTable as description } from "../../tables/table-description.js";
@@ -11,6 +12,7 @@ export const describeTable: Operation<{ readonly TableName: string }> = {
   name: "DescribeTable",
   describesCatalog: true,
   api: "DynamoDB",
+  isForwarded: true,
   effect: "read",
   resultBytesMax: () => 0,
   hasResponseBody: true,
@@ -21,6 +23,12 @@ export const describeTable: Operation<{ readonly TableName: string }> = {
   async run(request, _context, services) {
     const { table } = services.tables.described(request.TableName);
     const stats = await services.statistics.of(table);
-    return jsonResponse({ Table: description(services.config, table, statusOf(table), stats) });
+    const { config, regions } = services;
+    return jsonResponse({
+      Table: {
+        ...description(config, table, statusOf(table), stats),
+        ...describeReplicas(regions, config, table),
+      },
+    });
   },
 };

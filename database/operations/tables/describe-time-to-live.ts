@@ -17,6 +17,7 @@ export const describeTimeToLive: Operation<{ readonly TableName: string }> = {
   name: "DescribeTimeToLive",
   describesCatalog: true,
   api: "DynamoDB",
+  isForwarded: true,
   effect: "read",
   resultBytesMax: () => 0,
   hasResponseBody: true,

@@ -14,6 +14,7 @@ export const listTagsOfResource: Operation<ListTagsOfResourceRequest> = {
   name: "ListTagsOfResource",
   describesCatalog: true,
   api: "DynamoDB",
+  isForwarded: true,
   effect: "read",
   resultBytesMax: () => 0,
   hasResponseBody: true,

@@ -15,6 +15,7 @@ interface TagResourceRequest {
 export const tagResource: Operation<TagResourceRequest> = {
   name: "TagResource",
   api: "DynamoDB",
+  isForwarded: true,
   effect: "definition",
   audit: { request: { resourceArn: "ResourceArn", tagKeys: "Tags.Key" } },
   resultBytesMax: () => 0,

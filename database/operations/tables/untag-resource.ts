@@ -15,6 +15,7 @@ interface UntagResourceRequest {
 export const untagResource: Operation<UntagResourceRequest> = {
   name: "UntagResource",
   api: "DynamoDB",
+  isForwarded: true,
   effect: "definition",
   audit: { request: { resourceArn: "ResourceArn", tagKeys: "TagKeys" } },
   resultBytesMax: () => 0,

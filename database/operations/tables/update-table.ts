@@ -1,6 +1,10 @@
 import { validationError } from "../../../core/errors.js";
+import type { RequestContext } from "../../database.js";
+import { describeReplicas } from "../../global/replica-description.js";
+import { settingsOf, withSettingsShared } from "../../global/settings.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import { withDerivedData } from "../../tables/derived-data.js";
+import type { CatalogEntry } from "../../tables/table-catalog.js";
 import { describeTable } from "../../tables/table-description.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import { changedThroughput, checkBilling, checkThroughputBounds } from "../../validation/billing.js";
@@ -13,14 +17,21 @@ import { refuseMissingName } from "./create-table.js";
 import { checkIndexUpdates, withIndexUpdates, type IndexUpdates } from "./index-updates.js";
 import { onTable } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
+import {
+  REPLICA_UPDATE_MEMBERS,
+  replicaActions,
+  updateReplicas,
+  type ReplicaUpdates,
+} from "./replica-updates.js";
 import { definedSettings, type TableSettings } from "./table-settings.js";
 import { withWarmThroughput } from "./warm-throughput.js";
 
-type UpdateTableRequest = TableSettings & IndexUpdates;
+type UpdateTableRequest = TableSettings & IndexUpdates & ReplicaUpdates;
 
 export const updateTable: Operation<UpdateTableRequest> = {
   name: "UpdateTable",
   api: "DynamoDB",
+  isForwarded: true,
   effect: "definition",
   audit: {
     request: {
@@ -29,6 +40,9 @@ export const updateTable: Operation<UpdateTableRequest> = {
       deletedIndexes: "GlobalSecondaryIndexUpdates.Delete.IndexName",
       createdVectorIndexes: "VectorIndexUpdates.Create.IndexName",
       deletedVectorIndexes: "VectorIndexUpdates.Delete.IndexName",
+      createdReplicas: "ReplicaUpdates.Create.RegionName",
+      deletedReplicas: "ReplicaUpdates.Delete.RegionName",
+      disassociatedReplicas: "ReplicaUpdates.Disassociate.RegionName",
     },
   },
   resultBytesMax: () => 0,
@@ -37,10 +51,11 @@ export const updateTable: Operation<UpdateTableRequest> = {
   removes: ({
     GlobalSecondaryIndexUpdates: updates = [],
     VectorIndexUpdates: vectorUpdates = [],
+    ReplicaUpdates: replicaUpdates = [],
     StreamSpecification: stream,
     SSESpecification: sse,
   }) =>
-    [...updates, ...vectorUpdates].every(({ Create }) => Create === undefined) &&
+    [...updates, ...vectorUpdates, ...replicaUpdates].every(({ Create }) => Create === undefined) &&
     stream?.StreamEnabled !== true &&
     sse?.KMSMasterKeyId === undefined,
   shape: structure("UpdateTableInput", {
@@ -50,54 +65,72 @@ export const updateTable: Operation<UpdateTableRequest> = {
     BillingMode: tableMembers.BILLING_MODE,
     GlobalSecondaryIndexUpdates: tableMembers.GLOBAL_INDEX_UPDATES,
     WarmThroughput: tableMembers.WARM_THROUGHPUT,
-    ReplicaUpdates: tableMembers.GLOBAL_TABLES,
-    MultiRegionConsistency: tableMembers.GLOBAL_TABLES,
-    GlobalTableWitnessUpdates: tableMembers.GLOBAL_TABLES,
-    GlobalTableSettingsReplicationMode: tableMembers.GLOBAL_TABLES,
-    DisassociationProtectionEnabled: tableMembers.GLOBAL_TABLES,
+    ...REPLICA_UPDATE_MEMBERS,
+    GlobalTableWitnessUpdates: {
+      kind: "unsupported",
+      feature: "Witnesses and MultiRegionConsistency STRONG",
+    },
+    GlobalTableSettingsReplicationMode: tableMembers.ACROSS_ACCOUNTS,
     VectorIndexUpdates: tableMembers.VECTOR_INDEX_UPDATES,
     ...tableMembers.SETTINGS,
   }),
   checkFirst: refuseMissingName,
-  permissions: onTable("dynamodb:UpdateTable"),
+  permissions: (request, services) =>
+    ["dynamodb:UpdateTable" as const, ...replicaActions(request)].flatMap((action) =>
+      onTable(action)(request, services),
+    ),
 
   async run(request, context, services) {
-    refuseNothing(request);
-    if (request.BillingMode === "PROVISIONED" && request.ProvisionedThroughput === undefined) {
-      throw validationError(
-        "One or more parameter values were invalid: ProvisionedThroughput must be specified when BillingMode is PROVISIONED",
-      );
-    }
-    if (request.ProvisionedThroughput !== undefined) checkThroughputBounds(request.ProvisionedThroughput);
-    checkStreamChange(request.StreamSpecification);
-    checkIndexUpdates(request);
-
-    const { table } = await services.tables.change(
-      request.TableName,
-      (current) => {
-        return changed(current.table, request, services);
-      },
-      context,
-    );
-    const stats = await services.statistics.of(table);
-    const description = describeTable(services.config, table, "UPDATING", stats);
-    return jsonResponse({ TableDescription: description });
+    const changes = changesIn(request);
+    const table = changes.some((name) => name in REPLICA_UPDATE_MEMBERS)
+      ? await updateReplicas(request, changes, context, services)
+      : await updateSettings(request, context, services);
+    const { config, regions, statistics } = services;
+    const description = describeTable(config, table, "UPDATING", await statistics.of(table));
+    return jsonResponse({
+      TableDescription: { ...description, ...describeReplicas(regions, config, table) },
+    });
   },
 };
 
-function refuseNothing(request: UpdateTableRequest): void {
+async function updateSettings(
+  request: UpdateTableRequest,
+  context: RequestContext,
+  services: Services,
+): Promise<TableDefinition> {
+  if (request.BillingMode === "PROVISIONED" && request.ProvisionedThroughput === undefined) {
+    throw validationError(
+      "One or more parameter values were invalid: ProvisionedThroughput must be specified when BillingMode is PROVISIONED",
+    );
+  }
+  if (request.ProvisionedThroughput !== undefined) checkThroughputBounds(request.ProvisionedThroughput);
+  checkStreamChange(request.StreamSpecification);
+  checkIndexUpdates(request);
+
+  const change = ({ table }: CatalogEntry): TableDefinition =>
+    withSettingsShared(services.regions, settingsOf(table), updatedTable(table, request, services));
+  return (await services.tables.change(request.TableName, change, context)).table;
+}
+
+/** Returns the names of the members that change something. Throws ValidationException if there are none. */
+function changesIn(request: UpdateTableRequest): string[] {
   const changes = Object.entries(request)
     .filter(([name, value]) => value !== undefined && name !== "TableName" && name !== "AttributeDefinitions")
     .map(([name]) => name);
   const emptyIndexes = changes.length === 1 && request.GlobalSecondaryIndexUpdates?.length === 0;
-  if (changes.length > 0 && !emptyIndexes) return;
+  if (changes.length > 0 && !emptyIndexes) return changes;
   throw validationError(
     "At least one of ProvisionedThroughput, BillingMode, UpdateStreamEnabled, GlobalSecondaryIndexUpdates or " +
       "SSESpecification or ReplicaUpdates is required",
   );
 }
 
-function changed(table: TableDefinition, request: UpdateTableRequest, services: Services): TableDefinition {
+/** Returns the table with the changes of a valid request. Throws CoveyError if they do not fit it. */
+export function updatedTable(
+  table: TableDefinition,
+  request: UpdateTableRequest,
+  services: Services,
+): TableDefinition {
   // A stream's records are deleted a day after the time at which it was disabled (X21).
   const nowMs = services.time.latest(services.clock.wallMs());
   const { StreamSpecification: stream } = request;

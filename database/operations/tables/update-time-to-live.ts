@@ -1,4 +1,5 @@
 import { validationError } from "../../../core/errors.js";
+import { settingsOf, withSettingsShared } from "../../global/settings.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import {
   addExpiry,
@@ -26,6 +27,7 @@ interface UpdateTimeToLiveRequest {
 export const updateTimeToLive: Operation<UpdateTimeToLiveRequest> = {
   name: "UpdateTimeToLive",
   api: "DynamoDB",
+  isForwarded: true,
   effect: "definition",
   audit: {
     request: {
@@ -55,7 +57,12 @@ export const updateTimeToLive: Operation<UpdateTimeToLiveRequest> = {
     const { Enabled, AttributeName } = request.TimeToLiveSpecification;
     await services.tables.change(
       request.TableName,
-      ({ table }) => withDerivedData(table, changed(derivedDataOf(table), request.TimeToLiveSpecification)),
+      ({ table }) =>
+        withSettingsShared(
+          services.regions,
+          settingsOf(table),
+          withDerivedData(table, changed(derivedDataOf(table), request.TimeToLiveSpecification)),
+        ),
       context,
     );
     return jsonResponse({ TimeToLiveSpecification: { Enabled, AttributeName } });

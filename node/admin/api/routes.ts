@@ -6,6 +6,7 @@
 import { z } from "zod";
 import { BACKUP_ROUTES } from "./backup-routes.js";
 import * as cluster from "./cluster-schemas.js";
+import { GLOBAL_ROUTES } from "./global-routes.js";
 import * as node from "./node-schemas.js";
 import { COMMIT_TIMEOUT_MS, type AdminPermission, type AdminRoute } from "./route.js";
 import * as topology from "./topology-schemas.js";
@@ -317,6 +318,7 @@ export const ADMIN_ROUTES = {
     timeoutMs: COMMIT_TIMEOUT_MS,
   },
   ...BACKUP_ROUTES,
+  ...GLOBAL_ROUTES,
   reset: {
     method: "POST",
     path: "/dev/reset",

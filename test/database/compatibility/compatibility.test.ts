@@ -39,7 +39,7 @@ function documented(operation: string): { named: string[]; refused: string[]; wi
   const [, works, differs, refused] = rowsUnder("Parameters").find(([names]) =>
     names!.split(", ").includes(operation),
   )!;
-  const words = (text = ""): string[] => text.match(/\w+/g) ?? [];
+  const words = (text = ""): string[] => text.match(/\w+(\.\w+)?/g) ?? [];
   const like = /^as (\w+)/.exec(works!)?.[1];
   return {
     named: [...words(works), ...words(differs), ...(like === undefined ? [] : documented(like).named)],
@@ -153,11 +153,12 @@ describe.each(BUILT)("the request parameters of the operation %s", (operation) =
       const name = path.at(-1)!;
       found![path.join(".")] = await stateOf(operation, path);
       const usual = named.includes(path[0]!) ? "works" : "not on the page";
-      said![path.join(".")] = refused.includes(name)
-        ? "refused"
-        : withoutEffect.includes(name)
-          ? "no effect"
-          : usual;
+      said![path.join(".")] =
+        refused.includes(name) || refused.includes(path.slice(-2).join("."))
+          ? "refused"
+          : withoutEffect.includes(name)
+            ? "no effect"
+            : usual;
     }
     expect(found).toEqual(said);
   });

@@ -1,8 +1,10 @@
 /** Valid requests that together cover every supported parameter, and a helper that observes a request's effects. */
 import { CoveyError } from "../../../core/errors.js";
+import { fakeRegion } from "../../support/fake-region.js";
 import { runThrough, runUntil } from "../../support/run-clock.js";
 import { SingleNode } from "../../support/single-node.js";
 import { exportSamples, startExports } from "./export-samples.js";
+import { addGlobalTable, GLOBAL_SAMPLES } from "./global-samples.js";
 import { importSamples, restoreSamples, VECTOR_INDEX } from "./load-samples.js";
 import { createTable, globalIndex, tableRequest } from "../../support/tables.js";
 import { listOf, vectorIndex, vectorTable } from "../../support/vectors.js";
@@ -28,7 +30,12 @@ const STREAM = { StreamEnabled: true, StreamViewType: "NEW_IMAGE" };
 async function prepared(): Promise<SingleNode> {
   let count = 0;
   const newUuid = (): string => `00000000-0000-4000-8000-${String(++count).padStart(12, "0")}`;
-  const node = new SingleNode({ partitionCount: 2, config: { acceptKmsKeys: true }, newUuid });
+  const node = new SingleNode({
+    partitionCount: 2,
+    config: { acceptKmsKeys: true },
+    newUuid,
+    regions: { client: fakeRegion },
+  });
   const request = { StreamSpecification: STREAM, Tags: [{ Key: "team", Value: "a" }] };
   const indexes = { localIndexes: ["local l:N ALL"], globalIndexes: ["global g:N - ALL"] };
   await createTable(node, TableName, "p:S s:N", { ...indexes, request });
@@ -94,6 +101,7 @@ export interface Outcome {
 export function nodeFor(operation: string): Promise<SingleNode> {
   if (operation.includes("Export"))
     return preparedWithRecovery().then((node) => startExports(node, TableName));
+  if (operation === "UpdateTable" || operation === "DescribeTable") return prepared().then(addGlobalTable);
   if (operation.includes("PointInTime")) return preparedWithRecovery();
   if (operation.includes("Import")) return preparedWithImports();
   return operation.includes("Backup") ? preparedWithBackups() : prepared();
@@ -143,6 +151,7 @@ export async function samples(): Promise<readonly Sample[]> {
   return [
     ...itemSamples(),
     ...vectorSamples(),
+    ...GLOBAL_SAMPLES,
     ...(await statementSamples(node)),
     ...(await tableSamples(node, TableArn)),
     ...(await streamSamples(node, LatestStreamArn)),

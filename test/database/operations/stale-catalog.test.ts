@@ -14,7 +14,7 @@ import type { SystemGroup } from "../../../replication/system-group/system-group
 import { SingleNode } from "../../support/single-node.js";
 import { createTable, globalIndex } from "../../support/tables.js";
 import { NO_LOG } from "../../support/no-log.js";
-import { backupDependencies } from "../../support/backup-dependencies.js";
+import { backupDependencies, NO_REGIONS } from "../../support/backup-dependencies.js";
 
 const TableName = "things";
 const Key = { pk: { S: "a" } };
@@ -66,6 +66,7 @@ function staleCoordinator(): (
     },
   };
   const database = createDatabase({
+    regions: NO_REGIONS,
     vectors: node.vectors,
     backup: backupDependencies(copy),
     partitions,

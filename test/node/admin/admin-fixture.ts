@@ -26,6 +26,7 @@ const SERVICES: AdminServices = {
   keys: () => undefined,
   verifications: () => undefined,
   restore: () => undefined,
+  regions: () => undefined,
   identities: undefined,
   verifiesSignatures: false,
 };

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { AuditLog } from "../../../access/audit-log.js";
-import { operationNamed, OPERATIONS } from "../../../database/operations/index.js";
+import { operationNamed, OPERATIONS, REGION_OPERATIONS } from "../../../database/operations/index.js";
 import type { Shape } from "../../../database/validation/shape.js";
 import { audited } from "../../../node/security/auth-context.js";
 import { ManualClock } from "../../support/manual-clock.js";
@@ -27,7 +27,7 @@ function shapeAt(shape: Shape | undefined, path: string[]): Shape | undefined {
 }
 
 it("every operation that changes a table's definition is audited, and the fields chosen for the log exist in its request schema", () => {
-  for (const { name, effect, audit, shape } of OPERATIONS) {
+  for (const { name, effect, audit, shape } of [...OPERATIONS, ...REGION_OPERATIONS]) {
     expect(audit !== undefined, name).toBe(effect === "definition");
     for (const path of Object.values(audit?.request ?? {}))
       expect(shapeAt(shape, path.split("."))?.kind, `${name} ${path}`).toMatch(
@@ -46,6 +46,11 @@ it.each([
     "ImportTable",
     { TableCreationParameters: { TableName: "t" }, S3BucketSource: { S3Bucket: "b", S3KeyPrefix: "p" } },
     { tableName: "t", s3Bucket: "b", s3KeyPrefix: "p" },
+  ],
+  [
+    "UpdateTable",
+    { TableName: "t", ReplicaUpdates: [{ Disassociate: { RegionName: "r" } }] },
+    { tableName: "t", createdReplicas: [], deletedReplicas: [], disassociatedReplicas: ["r"] },
   ],
   ["DeleteBackup", { BackupArn: "b" }, { backupArn: "b" }],
   [
@@ -67,7 +72,7 @@ it.each([
   "the audit record of %s names the affected resources, and ignores unrelated request fields",
   async (operation, input, parameters) => {
     const { requestParameters } = await eventOf(operation, { TableName: "decoy", Other: 1, ...input });
-    const members = Object.keys(input).filter((name) => name !== "ResourceArn");
+    const members = Object.keys(input).filter((name) => name !== "ResourceArn" && name !== "TableName");
     expect(requestParameters).toEqual({ ...parameters, members: expect.arrayContaining(members) as unknown });
   },
 );

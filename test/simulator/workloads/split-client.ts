@@ -128,11 +128,11 @@ export class SplitClient {
     const { cluster } = this.#run;
     const { foundingCount } = cluster.newest;
     const [parent, depth] = [parentOf(foundingCount, child), firstDepthOf(foundingCount, child) - 1];
-    const request = encodeReadRequest({ kind: "keys", ...SWEPT_ROWS, limit: 1 });
+    const request = encodeReadRequest({ kind: "keys", ...SWEPT_ROWS[0], limit: 1 });
     const node = cluster.nodesUp.find(({ topology }) => topology.partitionCount > child);
     const [showsForeignRows, ...results] = await Promise.all([
       node?.call(async ({ driver: { current } }) => {
-        const keys = await readKeys(current, parent, { ...SWEPT_ROWS, after: undefined }, 100);
+        const keys = await readKeys(current, parent, { ...SWEPT_ROWS[0], after: undefined }, 100);
         return keys.some((key) => isForeign(key, current.map.rangeOf(parent)));
       }),
       cluster

@@ -90,7 +90,9 @@ class Splits implements Workload {
     const { cluster } = this.#run;
     for (const { partition, replicas } of cluster.partitions)
       for (const { node, replica } of replicas) {
-        const rows = node.disk.rowsNow(familyOf(node.disk, partition), { ...SWEPT_ROWS, limit: Infinity });
+        const rows = SWEPT_ROWS.flatMap((range) =>
+          node.disk.rowsNow(familyOf(node.disk, partition), { ...range, limit: Infinity }),
+        );
         if (rows.some(({ key }) => isForeign(key, replica.range)))
           throw new InvariantViolation("L16", `partition ${partition} has rows of another on ${node.name}`);
       }

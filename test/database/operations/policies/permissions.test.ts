@@ -21,17 +21,22 @@ import {
   type Call,
 } from "./game.js";
 
-const ALWAYS_NOT_FOUND = [
-  "DescribeGlobalTable",
-  "DescribeGlobalTableSettings",
-  "DescribeTableReplicaAutoScaling",
+/** These are authorized, and then fail because the table is not global. */
+const FAILING: readonly Call[] = [
+  ...each("DescribeGlobalTable DescribeGlobalTableSettings", { GlobalTableName: TableName }),
+  ["DescribeTableReplicaAutoScaling", { TableName }],
+  ["UpdateTable", { TableName, ReplicaUpdates: [{ Create: { RegionName: "eu-west-1" } }] }],
+  ["UpdateTable", { TableName, ReplicaUpdates: [{ Delete: { RegionName: "eu-west-1" } }] }],
 ];
+
+function each(names: string, input: object): Call[] {
+  return names.split(" ").map((name) => [name, input]);
+}
 
 function everyCall({ streamArn, shard, iterator, backupArn: BackupArn, importArn, exportArn }: Game): Call[] {
   const ResourceArn = TABLES + TableName;
   const Tags = [{ Key: "a", Value: "b" }];
   const Policy = policy({ ...allow("*"), Principal: "*" });
-  const each = (names: string, input: object) => names.split(" ").map((name): Call => [name, input]);
   return [
     ...itemCalls("alice"),
     scan(),
@@ -44,7 +49,7 @@ function everyCall({ streamArn, shard, iterator, backupArn: BackupArn, importArn
     ...each("ListBulkOperations ListContributorInsights ListGlobalTables", {}),
     ...each("DescribeContributorInsights DescribeKinesisStreamingDestination", { TableName }),
     ["DescribeContributorInsights", { TableName, IndexName: "ByGame" }],
-    ...each(ALWAYS_NOT_FOUND.join(" "), { TableName, GlobalTableName: TableName }),
+    ...FAILING,
     ...each("TagResource UntagResource ListTagsOfResource", { ResourceArn, Tags, TagKeys: ["a"] }),
     ...[ResourceArn, streamArn].flatMap((arn) =>
       each("PutResourcePolicy GetResourcePolicy DeleteResourcePolicy", { ResourceArn: arn, Policy }),
@@ -112,7 +117,8 @@ describe("every operation", () => {
     await game.backUp();
     await game.prepareLoads();
     const rows = new Set<string>();
-    for (const [name, input] of everyCall(game)) {
+    for (const call of everyCall(game)) {
+      const [name, input] = call;
       await runUntil(game.clock, () => game.database.backup.restores.running().length === 0);
       const response = runThrough(
         game.clock,
@@ -120,7 +126,9 @@ describe("every operation", () => {
           authorize: (permission) => rows.add(rowOf(name, permission)),
         }),
       );
-      await (ALWAYS_NOT_FOUND.includes(name) ? expect(response).rejects.toThrow("does not exist") : response);
+      await (FAILING.includes(call)
+        ? expect(response).rejects.toThrow(/does not exist|no link|not found/)
+        : response);
     }
     expect([...rows].sort()).toEqual(documented().sort());
     expect(new Set([...rows].map((row) => row.split(" ")[0]))).toEqual(game.database.operations);

@@ -11,7 +11,7 @@ import { createDatabase } from "../../../../database/create-database.js";
 import type { SdkNode } from "../../../support/sdk-node.js";
 import { add, balances, check, holdBeforeDecision, IDS, put, startAccounts } from "./accounts.js";
 import { NO_LOG } from "../../../support/no-log.js";
-import { backupDependencies } from "../../../support/backup-dependencies.js";
+import { backupDependencies, NO_REGIONS } from "../../../support/backup-dependencies.js";
 
 const DEPOSITS = IDS.map((id) => add(id, 1));
 
@@ -24,6 +24,7 @@ beforeEach(async () => {
 function transact(start: { startId: string; bootCount: number }, TransactItems: object[], token = "token") {
   const { partitions, tables, clock } = sdk.node;
   const database = createDatabase({
+    regions: NO_REGIONS,
     vectors: sdk.node.vectors,
     backup: backupDependencies(sdk.node.group),
     partitions,

@@ -1,0 +1,38 @@
+import type { DatabaseConfig } from "../database-config.js";
+import type { Region } from "../tables/shared-record.js";
+import type { TableDefinition } from "../tables/table-definition.js";
+import { tableArn } from "../tables/table-description.js";
+import { isGlobal, peersOf, selfOf, type GlobalTable } from "./global-table.js";
+import type { Regions } from "./regions.js";
+
+/** Returns the members that DescribeTable adds for a global table. */
+export function describeReplicas(regions: Regions, config: DatabaseConfig, table: TableDefinition): object {
+  if (!isGlobal(table)) return {};
+  return {
+    GlobalTableVersion: "2019.11.21",
+    DisassociationProtectionEnabled: table.derived.global.isProtected,
+    Replicas: peersOf(table).map((peer) => ({
+      RegionName: peer.name,
+      ReplicaArn: tableArn({ ...config, region: peer.name }, table.name),
+      ReplicaStatus: replicaStatusOf(peer),
+      ReplicaStatusDescription: problemWith(regions, table, peer),
+    })),
+  };
+}
+
+export function replicaStatusOf({ state }: Region): "CREATING" | "ACTIVE" | "DELETING" {
+  return ({ creating: "CREATING", active: "ACTIVE", deleting: "DELETING", removed: "DELETING" } as const)[
+    state
+  ];
+}
+
+/** Says why nothing can be sent to the peer, if that is so. */
+export function problemWith(regions: Regions, table: GlobalTable, peer: Region): string | undefined {
+  return table.derived.global.gaps.includes(peer.id)
+    ? describeGap(peer, selfOf(table))
+    : regions.reports.of(table, peer).problem;
+}
+
+export function describeGap(behind: Region, ahead: Region): string {
+  return `${behind.name} was away for so long that it missed deletions in ${ahead.name}, so the two no longer replicate: in ${ahead.name}, run "covey global remove" for ${behind.name}, or "covey global resync"`;
+}

@@ -1,0 +1,109 @@
+import { validationError } from "../../../core/errors.js";
+import {
+  addGlobalState,
+  isGlobal,
+  nextRegionId,
+  replicatesWith,
+  selfOf,
+  type GlobalTable,
+} from "../../global/global-table.js";
+import type { LinkMembers } from "../../global/links.js";
+import { parseSharedRecord, senderOf, type SyncMembers } from "../../global/sync.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
+import { derivedDataOf } from "../../tables/derived-data.js";
+import {
+  checkRecordSize,
+  liveRegions,
+  mergeRecords,
+  regionWithId,
+  type SharedRecord,
+} from "../../tables/shared-record.js";
+import { statusOf, type TableDefinition } from "../../tables/table-definition.js";
+import { structure } from "../../validation/shape.js";
+import { NEW_TABLE_NAME } from "../../validation/table-members.js";
+import type { Operation } from "../operation.js";
+import { permissionOn, targetOf } from "../permissions/table-permissions.js";
+import { createTable, createWhenFree, newTable, type CreateTableRequest } from "../tables/create-table.js";
+import {
+  fromRegion,
+  LINK_MEMBERS,
+  LINK_TRAITS,
+  REGION_ID,
+  replicatePermission,
+  REQUIRED_TEXT,
+} from "./link-members.js";
+
+interface CreateReplicaRequest
+  extends LinkMembers, Omit<SyncMembers, "TargetId" | "Watermark">, CreateTableRequest {}
+
+/** The members of CreateTable that another region may set. Tags, policies, keys and deletion protection stay local (G17). */
+const DEFINITION = [
+  "AttributeDefinitions",
+  "KeySchema",
+  "LocalSecondaryIndexes",
+  "GlobalSecondaryIndexes",
+  "VectorIndexes",
+  "BillingMode",
+  "ProvisionedThroughput",
+  "OnDemandThroughput",
+  "StreamSpecification",
+  "TableClass",
+];
+
+/** Creates an empty replica, and responds with the shared record that includes it. It is safe to repeat (G14). */
+export const createReplica: Operation<CreateReplicaRequest> = {
+  ...LINK_TRAITS,
+  name: "CreateReplica",
+  effect: "definition",
+  audit: { request: { tableName: "TableName", sourceRegion: "SourceRegion" } },
+  shape: structure("CreateReplicaInput", {
+    ...LINK_MEMBERS,
+    TableName: NEW_TABLE_NAME,
+    SourceId: REGION_ID,
+    Record: REQUIRED_TEXT,
+    ...Object.fromEntries(createTable.shape.members.filter(([name]) => DEFINITION.includes(name))),
+  }),
+  permissions: (request, services) => [
+    ...replicatePermission(request, services),
+    fromRegion(request, permissionOn("dynamodb:CreateTableReplica", targetOf(services, request.TableName))),
+  ],
+
+  async run(request, context, services) {
+    const { regions, tables } = services;
+    await tables.refresh();
+    regions.links.checkCaller(request);
+    const record = parseSharedRecord(request);
+    senderOf(record, request);
+    const existing = tables.byName(request.TableName)?.table;
+    if (isFromEarlierAttempt(existing, record, request.SourceId))
+      return jsonResponse({ Record: existing.derived.global.shared });
+    if (existing !== undefined && statusOf(existing) !== "DELETING")
+      throw validationError(
+        `A table named ${request.TableName} already exists in this region: delete it first`,
+      );
+    for (const { name } of liveRegions(record)) regions.links.require(name);
+
+    const table = await newTable(request, services);
+    const recovered = services.lastRecovery();
+    const self = nextRegionId(table, recovered);
+    const shared = mergeRecords(record, {
+      regions: [{ id: self, name: regions.options.region, state: "creating", resync: 0 }],
+    });
+    checkRecordSize(shared, "local");
+    const derived = addGlobalState(
+      { ...derivedDataOf(table), revision: table.revision },
+      { self, shared, recovered, joining: "announcing" },
+    );
+    await createWhenFree({ ...table, derived }, context, services);
+    return jsonResponse({ Record: shared });
+  },
+};
+
+function isFromEarlierAttempt(
+  table: TableDefinition | undefined,
+  record: SharedRecord,
+  sender: number,
+): table is GlobalTable {
+  if (!isGlobal(table) || !replicatesWith(table, sender) || statusOf(table) === "DELETING") return false;
+  return regionWithId(record, selfOf(table).id)?.state !== "removed";
+}

@@ -1,0 +1,27 @@
+import type { LinkMembers } from "../../global/links.js";
+import { receiveSync, type SyncMembers } from "../../global/sync.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
+import { CLOCK_MICROS_MAX, RECORD_BYTES_MAX } from "../../tables/shared-record.js";
+import { structure } from "../../validation/shape.js";
+import type { Operation } from "../operation.js";
+import { LINK_TRAITS, REPLICA_MEMBERS, replicatePermission, REQUIRED_TEXT } from "./link-members.js";
+
+export const syncReplica: Operation<LinkMembers & SyncMembers> = {
+  ...LINK_TRAITS,
+  name: "SyncReplica",
+  effect: "write",
+  describesCatalog: true,
+  // As a string, the record can be twice as long.
+  requestBytesMax: 3 * RECORD_BYTES_MAX,
+  shape: structure("SyncReplicaInput", {
+    ...REPLICA_MEMBERS,
+    Record: REQUIRED_TEXT,
+    Watermark: { kind: "integer", javaType: "Long", min: 0, max: CLOCK_MICROS_MAX },
+  }),
+  permissions: replicatePermission,
+
+  async run(request, _context, { regions, tables }) {
+    regions.links.checkCaller(request);
+    return jsonResponse(await receiveSync(regions, tables.byName(request.TableName)?.table, request));
+  },
+};

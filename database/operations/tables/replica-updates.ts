@@ -1,0 +1,229 @@
+/** Handles ReplicaUpdates and the other members of UpdateTable that concern global tables (G14, G15). */
+import { z } from "zod";
+import { CoveyError, validationError } from "../../../core/errors.js";
+import { unlessStale } from "../../commands/global-commands.js";
+import type { RequestContext } from "../../database.js";
+import {
+  addGlobalState,
+  beginLeaving,
+  isGlobal,
+  nextRegionId,
+  peersOf,
+  selfOf,
+  withGlobal,
+  withRecord,
+  type GlobalTable,
+} from "../../global/global-table.js";
+import { describeGap } from "../../global/replica-description.js";
+import { sharedSettingsOf, withSettingsShared } from "../../global/settings.js";
+import { learn } from "../../global/sync.js";
+import { derivedDataOf, enabledStream, withDerivedData } from "../../tables/derived-data.js";
+import {
+  REGIONS_MAX,
+  regionWithId,
+  sharedRecordSchema,
+  type SharedRecord,
+} from "../../tables/shared-record.js";
+import type { TableDefinition } from "../../tables/table-definition.js";
+import { BOOLEAN } from "../../validation/members.js";
+import { structure, type Shape } from "../../validation/shape.js";
+import { changedStream } from "../../validation/stream-specification.js";
+import { forward } from "../forwarding.js";
+import type { Services } from "../operation.js";
+import { creationRequest } from "./table-copy.js";
+
+type Action = { readonly RegionName: string };
+
+export interface ReplicaUpdates {
+  readonly TableName: string;
+  readonly ReplicaUpdates?: readonly {
+    readonly Create?: Action;
+    readonly Delete?: Action;
+    readonly Disassociate?: Action;
+  }[];
+  readonly MultiRegionConsistency?: string;
+  readonly DisassociationProtectionEnabled?: boolean;
+}
+
+const REGION: Shape = { kind: "string", required: true, lengthMin: 1, lengthMax: 64 };
+const OVERRIDE: Shape = { kind: "unsupported", feature: "Settings for single replicas" };
+
+export const REPLICA_UPDATE_MEMBERS: Readonly<Record<string, Shape>> = {
+  ReplicaUpdates: {
+    kind: "list",
+    lengthMin: 1,
+    of: structure("ReplicationGroupUpdate", {
+      Create: structure("CreateReplicationGroupMemberAction", {
+        RegionName: REGION,
+        KMSMasterKeyId: OVERRIDE,
+        ProvisionedThroughputOverride: OVERRIDE,
+        OnDemandThroughputOverride: OVERRIDE,
+        GlobalSecondaryIndexes: OVERRIDE,
+        TableClassOverride: OVERRIDE,
+      }),
+      Update: OVERRIDE,
+      Delete: structure("DeleteReplicationGroupMemberAction", { RegionName: REGION }),
+      Disassociate: structure("DisassociateReplicationGroupMemberAction", {
+        RegionName: REGION,
+        DisassociationMode: { kind: "string", required: true, values: ["WAIT_FOR_REPLICATION"] },
+      }),
+    }),
+  },
+  MultiRegionConsistency: { kind: "string", values: ["EVENTUAL", "STRONG"] },
+  DisassociationProtectionEnabled: BOOLEAN,
+};
+
+/** Returns the actions that the request needs beside dynamodb:UpdateTable. */
+export function replicaActions({ ReplicaUpdates: [update] = [] }: ReplicaUpdates): `dynamodb:${string}`[] {
+  if (update === undefined) return [];
+  if (update.Create !== undefined) return ["dynamodb:CreateTableReplica"];
+  return update.Delete === undefined
+    ? ["dynamodb:DeleteTableReplica"]
+    : ["dynamodb:DeleteTableReplica", "dynamodb:DeleteTable"];
+}
+
+/** `changes` names the request's members that change something. Resolves to the new definition. Throws CoveyError. */
+export async function updateReplicas(
+  request: ReplicaUpdates,
+  changes: readonly string[],
+  context: RequestContext,
+  services: Services,
+): Promise<TableDefinition> {
+  checkRequest(request, changes);
+  const { Create, Delete, Disassociate } = request.ReplicaUpdates?.[0] ?? {};
+  const change = async (changed: (table: TableDefinition) => TableDefinition): Promise<TableDefinition> =>
+    (await services.tables.change(request.TableName, ({ table }) => changed(table), context)).table;
+  const own = services.regions.options.region;
+  if ((Create ?? Delete)?.RegionName === own)
+    throw validationError(
+      "Cannot add or delete the local region through ReplicaUpdates. Use CreateTable, DeleteTable, or UpdateTable as required.",
+    );
+  if (Disassociate !== undefined && Disassociate.RegionName !== own)
+    throw validationError(
+      `Only the local replica can be disassociated: send the request to ${Disassociate.RegionName}`,
+    );
+
+  // A change that changes nothing refreshes the catalog, and binds the request to this table (F8).
+  if (Create !== undefined)
+    return await change(await createReplica(await change((table) => table), Create.RegionName, services));
+  if (Delete !== undefined)
+    return await deleteReplica(await change((table) => table), Delete.RegionName, services);
+  return await change((table) => {
+    if (!isGlobal(table)) throw validationError(`Table ${table.name} is not a global table`);
+    if (Disassociate === undefined)
+      return withGlobal(table, { isProtected: request.DisassociationProtectionEnabled! });
+    if (table.derived.global.isProtected)
+      throw validationError(
+        "The replica is protected against disassociation. Set DisassociationProtectionEnabled to false first.",
+      );
+    return beginLeaving(table, "keep");
+  });
+}
+
+function checkRequest(
+  { ReplicaUpdates: updates, MultiRegionConsistency: consistency }: ReplicaUpdates,
+  changes: readonly string[],
+): void {
+  if (consistency === "STRONG")
+    throw validationError(
+      "MultiRegionConsistency STRONG is not supported: Covey's global tables are eventually consistent across regions",
+    );
+  if (consistency !== undefined && updates?.[0]?.Create === undefined)
+    throw validationError("MultiRegionConsistency can only be specified when a replica is created");
+  if (changes.filter((name) => name !== "MultiRegionConsistency").length > 1)
+    throw validationError(
+      "ReplicaUpdates and DisassociationProtectionEnabled cannot be combined with any other change",
+    );
+  if (
+    updates !== undefined &&
+    (updates.length > 1 || Object.values(updates[0]!).filter(Boolean).length !== 1)
+  )
+    throw validationError(
+      "ReplicaUpdates must have exactly one action: replicas are created and deleted one at a time",
+    );
+}
+
+/** Creates the replica in the other region, and resolves to the change that adds it here. A refusal there changes nothing here. */
+async function createReplica(
+  table: TableDefinition,
+  region: string,
+  services: Services,
+): Promise<(table: TableDefinition) => TableDefinition> {
+  const { regions } = services;
+  const planned = asGlobal(table, services);
+  const { self, shared, gaps, leaving } = planned.derived.global;
+  const peers = peersOf(planned);
+  if (leaving !== undefined || selfOf(planned).state === "removed" || (isGlobal(table) && peers.length === 0))
+    throw stillLeaving(table);
+  if (peers.some(({ name }) => name === region))
+    throw validationError(`A replica of ${table.name} already exists in ${region}`);
+  if (peers.length + 1 >= REGIONS_MAX)
+    throw new CoveyError("LimitExceededException", `A global table can have at most ${REGIONS_MAX} regions`);
+  if (gaps.length > 0) throw validationError(describeGap(regionWithId(shared, gaps[0]!)!, selfOf(planned)));
+
+  const members = {
+    ...creationRequest(planned, { TargetTableName: table.name }),
+    StreamSpecification: { StreamEnabled: true, StreamViewType: enabledStream(planned.derived)?.view },
+    SourceId: self,
+    Record: JSON.stringify(shared),
+  };
+  const { Record } = await regions.links.call(region, "CreateReplica", {
+    members,
+    reply: z.object({ Record: sharedRecordSchema }),
+  });
+  return (now) => {
+    const global = asGlobal(now, services);
+    if (global.derived.global.self !== self)
+      throw new CoveyError(
+        "ResourceInUseException",
+        `Table ${table.name} has changed meanwhile: delete its empty replica in ${region}, and try again`,
+      );
+    const learned = learn(regions, global, self, Record);
+    // The replica may be from an earlier attempt, and have settings that were changed since.
+    return isGlobal(now) ? learned : withSettingsShared(regions, sharedSettingsOf(learned), learned);
+  };
+}
+
+/** Returns the table as a global table, with only this region if it is not one yet. */
+function asGlobal(table: TableDefinition, { regions, lastRecovery, time, clock }: Services): GlobalTable {
+  if (isGlobal(table)) return table;
+  let derived = derivedDataOf(table);
+  if (derived.global !== undefined) throw stillLeaving(table);
+  if (enabledStream(derived) === undefined)
+    derived = changedStream(
+      table,
+      { StreamEnabled: true, StreamViewType: "NEW_AND_OLD_IMAGES" },
+      time.latest(clock.wallMs()),
+    );
+  const self = nextRegionId(table, lastRecovery());
+  const shared: SharedRecord = {
+    regions: [{ id: self, name: regions.options.region, state: "active", resync: 0 }],
+    horizonMicros: 0,
+    settings: [],
+  };
+  const global = withDerivedData(table, addGlobalState(derived, { self, shared, recovered: lastRecovery() }));
+  return withSettingsShared(regions, new Map(), global) as GlobalTable;
+}
+
+async function deleteReplica(
+  table: TableDefinition,
+  region: string,
+  { regions }: Services,
+): Promise<TableDefinition> {
+  const peer = peersOf(table).find(({ name }) => name === region);
+  if (!isGlobal(table) || peer === undefined)
+    throw validationError(
+      `Replica specified in the Replica Update or Replica Delete action of the request was not found: ${region}`,
+    );
+  await forward(regions, table, peer, "DeleteTable", {});
+  const deleting = (now: GlobalTable): GlobalTable =>
+    withRecord(now, { regions: [{ ...peer, state: "deleting" }] });
+  return (await unlessStale(regions.change(table, deleting))) ?? deleting(table);
+}
+
+function stillLeaving({ name }: TableDefinition): CoveyError {
+  return new CoveyError(
+    "ResourceInUseException",
+    `Attempt to change a resource which is still in use: Table is leaving its former regions: ${name}`,
+  );
+}

@@ -1,0 +1,160 @@
+/** The routes for links between regions, and for global tables. They are part of the table in `routes.ts`. */
+import { z } from "zod";
+import { REGION_PATTERN } from "../../../core/ids.js";
+import { COMMIT_TIMEOUT_MS, openEnum, type AdminRoute } from "./route.js";
+
+const region = z.string().regex(REGION_PATTERN);
+const table = z.string().max(255);
+const state = openEnum(["CREATING", "ACTIVE", "DELETING"]);
+const problem = z.string().optional();
+
+const CHANGE = {
+  method: "POST",
+  permission: "covey:Administer",
+  output: z.object({}),
+  audit: "body",
+  timeoutMs: COMMIT_TIMEOUT_MS,
+} as const;
+
+const replica = z.object({
+  region: z.string(),
+  state,
+  sentUntilMs: z
+    .number()
+    .optional()
+    .describe("That region has every write that this one acknowledged before this time."),
+  receivedUntilMs: z
+    .number()
+    .optional()
+    .describe(
+      "This region has every write that the other acknowledged before this time, by the other's clock.",
+    ),
+  clockAheadMs: z
+    .number()
+    .optional()
+    .describe("At least how far that region's clock is ahead. Negative if it is behind."),
+  hasGap: z.boolean().describe("Whether this region has deleted tombstones which that one never received."),
+  problem: problem.describe("Why nothing can be sent to that region."),
+});
+
+export const GLOBAL_ROUTES = {
+  regions: {
+    method: "GET",
+    path: "/regions",
+    permission: "covey:Read",
+    description: "Returns this cluster's region, its links, and the watermarks of its global tables.",
+    output: z.object({
+      region: z.string(),
+      accountId: z.string(),
+      clusterId: z.string(),
+      nowMs: z.number().describe("The time to compare watermarks with."),
+      links: z.array(
+        z.object({
+          region: z.string(),
+          clusterId: z.string(),
+          urls: z.array(z.string()),
+          accessKeyId: z.string().optional(),
+        }),
+      ),
+      tables: z.array(
+        z.object({
+          name: z.string(),
+          state,
+          isFrozen: z.boolean(),
+          tombstoneBytes: z.number().describe("What the last collection left, for one copy of the table."),
+          pendingSettings: z
+            .array(z.string())
+            .describe("Settings from other regions that are not applied here yet."),
+          problem,
+          replicas: z.array(replica).describe("The other regions."),
+        }),
+      ),
+    }),
+  },
+  linkRegion: {
+    ...CHANGE,
+    path: "/regions/link",
+    description:
+      "Stores how this cluster reaches another region, or replaces that. The other cluster needs a link back (G18).",
+    input: z.strictObject({
+      region,
+      accountId: z.string().max(64).describe("It must be this cluster's too."),
+      clusterId: z.string().min(1).max(64),
+      urls: z
+        .array(z.string().max(512))
+        .min(1)
+        .max(32)
+        .describe("DynamoDB endpoints. They must use HTTPS, except on loopback."),
+      authorities: z
+        .string()
+        .max(32_768)
+        .optional()
+        .describe("The certificates to trust, as PEM. Default: the system's."),
+      serverName: z
+        .string()
+        .regex(/^[a-z][\w.-]{0,252}$/i)
+        .optional()
+        .describe("The name to expect in certificates. Default: each URL's host."),
+      credentials: z
+        .strictObject({ accessKeyId: z.string().regex(/^\w{1,128}$/), secretAccessKey: z.string().max(256) })
+        .optional(),
+    }),
+    audit: "call",
+  },
+  checkLink: {
+    ...CHANGE,
+    path: "/regions/check",
+    permission: "covey:Read",
+    description: "Calls another region from this node, and fails with the reason if the link does not work.",
+    input: z.strictObject({ region }),
+    output: z.object({ roundTripMs: z.number() }),
+    audit: "nothing",
+  },
+  unlinkRegion: {
+    ...CHANGE,
+    path: "/regions/unlink",
+    description: "Deletes a link that no table uses.",
+    input: z.strictObject({ region }),
+  },
+  globalWait: {
+    ...CHANGE,
+    path: "/global/wait",
+    description: "Waits until other regions have every write that this one has acknowledged (G10).",
+    input: z.strictObject({
+      table,
+      region: region.optional().describe("Default: all other regions."),
+      timeoutMs: z.number().min(0).max(30_000),
+    }),
+    output: z.object({
+      watermarkMs: z.number().describe("When the wait began."),
+      isFrozen: z.boolean().describe("If true, no write has followed."),
+      behind: z.array(z.object({ region: z.string(), problem })).describe("Empty if the wait has succeeded."),
+    }),
+    audit: "nothing",
+  },
+  globalFreeze: {
+    ...CHANGE,
+    path: "/global/freeze",
+    description: "Makes this region refuse clients' writes to a global table (G15).",
+    input: z.strictObject({ table }),
+  },
+  globalThaw: {
+    ...CHANGE,
+    path: "/global/thaw",
+    description: "Makes this region accept writes to a frozen table again.",
+    input: z.strictObject({ table }),
+  },
+  globalResync: {
+    ...CHANGE,
+    path: "/global/resync",
+    description:
+      "Makes all regions send each other all items again. After a gap, deleted items can come back (G13).",
+    input: z.strictObject({ table }),
+  },
+  globalRemove: {
+    ...CHANGE,
+    path: "/global/remove",
+    description: "Removes a lost region from a global table for good. Its unsent writes never arrive (G15).",
+    input: z.strictObject({ table, region }),
+  },
+} as const satisfies Record<string, AdminRoute>;

@@ -1,0 +1,163 @@
+/** The clients of the global table in all regions, and the checks of what they were promised. */
+import type { Item } from "../../../../core/items/attribute-value.js";
+import { itemSize } from "../../../../core/items/item-size.js";
+import { nextBetween, nextInteger, shuffle, type Random } from "../../../../core/random.js";
+import { isGlobal } from "../../../../database/global/global-table.js";
+import { compareVersions } from "../../../../database/records/version-record.js";
+import { InvariantViolation } from "../../../checkers/violation.js";
+import type { Run } from "../../workload.js";
+import { EPOCH_MS } from "../../world/clock.js";
+import { GLOBAL_TABLE, type RegionNetwork, type SimulatedRegion } from "./region-network.js";
+import { versionName, type Stored } from "./version-history.js";
+
+const KEYS = [..."abcdefghijkl"];
+/** These are written once, before the table is global. */
+const OLD_KEYS = [..."wxyz"];
+const SIZE_MIN = 40;
+
+interface Write {
+  readonly region: SimulatedRegion;
+  readonly key: string;
+  /** 0 for a delete. */
+  readonly size: number;
+  readonly beganMs: number;
+  acknowledgedMs: number;
+}
+
+/** At `claimedMs`, `from` says that `to` has all that it had acknowledged at `untilMs`. Both are true times. */
+interface Claim {
+  readonly from: SimulatedRegion;
+  readonly to: SimulatedRegion;
+  readonly untilMs: number;
+  readonly claimedMs: number;
+}
+
+type SentRow = { Item: Item; Time: number; Region: number; Epoch?: number; Expired?: boolean };
+
+const keyOf = (key: string): Item => ({ pk: { S: key }, sk: { S: key } });
+
+export class GlobalClients {
+  readonly writes: Write[] = [];
+  readonly claims: Claim[] = [];
+  /** When the last page arrived anywhere. */
+  lastPageMs = 0;
+  readonly #run: Run;
+  /** Each key stops being written at another time, so that later writes do not hide a difference. */
+  readonly #untilMs = new Map<string, number>();
+  /** When each version first arrived in each region. */
+  readonly #arrivedMs = new Map<string, number>();
+
+  constructor(run: Run, network: RegionNetwork) {
+    this.#run = run;
+    network.onRequest = (from, to, { Watermark, Pages }: { Watermark?: number; Pages?: SentRow[][] }) => {
+      const { nowMs } = run.world;
+      if (Watermark !== undefined)
+        this.claims.push({ from, to, untilMs: from.readAtMs.get(Watermark)!, claimedMs: nowMs });
+      for (const { Item, Time, Region, Epoch = 0, Expired = false } of Pages?.flat() ?? []) {
+        const name =
+          to.name +
+          versionName(Item["sk"]!.S!, {
+            timeMicros: Time,
+            region: Region,
+            recoveryEpoch: Epoch,
+            isExpired: Expired,
+          });
+        if (!this.#arrivedMs.has(name)) this.#arrivedMs.set(name, nowMs);
+        this.lastPageMs = nowMs;
+      }
+    };
+  }
+
+  async fill(region: SimulatedRegion, random: Random): Promise<void> {
+    const { world, plan } = this.#run;
+    for (const key of KEYS)
+      this.#untilMs.set(key, world.nowMs + nextBetween(random, 0.3, 1.5) * (plan.racesMs + plan.chaosMs));
+    for (const key of [...OLD_KEYS, ...KEYS.slice(0, 4)]) {
+      const write = this.#begin(region, key, false);
+      await region.cluster.insist("PutItem", { TableName: GLOBAL_TABLE, Item: itemOf(write) });
+      // The others may be replaced before the backfill gives them a version.
+      if (OLD_KEYS.includes(key)) write.acknowledgedMs = world.nowMs;
+    }
+  }
+
+  /** Writes one item, or two in a transaction. */
+  async write(region: SimulatedRegion, random: Random): Promise<void> {
+    const { world } = this.#run;
+    const keys = shuffle(
+      random,
+      KEYS.filter((key) => this.#untilMs.get(key)! > world.nowMs),
+    ).slice(0, random.next() < 0.3 ? 2 : 1);
+    if (keys.length === 0 || !isGlobal(region.table)) return;
+    const hasVersions = region.table.derived.global.state === "active";
+    const writes = keys.map((key) => this.#begin(region, key, random.next() < 0.35));
+    const due =
+      random.next() < 0.2 ? { due: { N: String(Math.round((EPOCH_MS + world.nowMs) / 1_000)) } } : {};
+    const actions = writes.map((write) =>
+      write.size === 0
+        ? { Delete: { TableName: GLOBAL_TABLE, Key: keyOf(write.key) } }
+        : { Put: { TableName: GLOBAL_TABLE, Item: itemOf(write, due) } },
+    );
+    const { Put, Delete } = actions[0]!;
+    const { end } = await (actions.length > 1
+      ? region.send("TransactWriteItems", { TransactItems: actions })
+      : region.send(Put ? "PutItem" : "DeleteItem", Put ?? Delete));
+    // A region that has become ordinary meanwhile promises nothing.
+    if (end === "ok" && hasVersions && isGlobal(region.table))
+      for (const write of writes) write.acknowledgedMs = world.nowMs;
+  }
+
+  async readOldItem(region: SimulatedRegion, random: Random): Promise<void> {
+    const key = OLD_KEYS[nextInteger(random, OLD_KEYS.length)]!;
+    const { response } = await region.send("GetItem", { Key: keyOf(key), ConsistentRead: true });
+    if (response !== undefined && response["Item"] === undefined && !this.#run.has("unsafeRecovery"))
+      throw new InvariantViolation("G14", `a client in ${region.name} misses the old item ${key}`);
+  }
+
+  /** Checks that acknowledged writes have versions, and that no watermark came before them. */
+  check(all: readonly Stored[]): void {
+    const own = new Set(all.filter(({ isMerged, version }) => !isMerged && !version.isExpired));
+    for (const write of this.writes) {
+      if (write.acknowledgedMs === Infinity) continue;
+      const stored = [...own].find(
+        ({ region, key, size }) => region === write.region && key === write.key && size === write.size,
+      );
+      if (stored === undefined)
+        throw new InvariantViolation("G1", `a write of ${write.key} in ${write.region.name} has no version`);
+      own.delete(stored);
+      if (write.size === 0) continue;
+      const later = all.filter(
+        ({ key, version }) => key === write.key && compareVersions(version, stored.version) >= 0,
+      );
+      for (const claim of this.claims.filter(
+        ({ from, untilMs }) => from === write.region && write.acknowledgedMs < untilMs,
+      ))
+        if (!this.#isTrue(claim, later))
+          throw new InvariantViolation(
+            "G10",
+            `at ${claim.claimedMs} ms, a watermark says that ${claim.to.name} has ${versionName(write.key, stored.version)}`,
+          );
+    }
+  }
+
+  /** Whether one of these versions was in the region in time. A new region never hears of an item whose tombstone is gone. */
+  #isTrue({ from, to, claimedMs }: Claim, versions: readonly Stored[]): boolean {
+    return versions.some(({ region, key, version, size, isMerged, isCollected }) => {
+      if (region !== to) return region === from && isCollected;
+      const sinceMs = isMerged
+        ? this.#arrivedMs.get(to.name + versionName(key, version))!
+        : (this.writes[size - SIZE_MIN]?.beganMs ?? 0);
+      return sinceMs < claimedMs;
+    });
+  }
+
+  #begin(region: SimulatedRegion, key: string, isDelete: boolean): Write {
+    const size = isDelete ? 0 : SIZE_MIN + this.writes.length;
+    this.writes.push({ region, key, size, beganMs: this.#run.world.nowMs, acknowledgedMs: Infinity });
+    return this.writes.at(-1)!;
+  }
+}
+
+function itemOf({ key, size }: Write, more: Item = {}): Item {
+  const item = { ...keyOf(key), ...more, color: { S: `c${size % 3}` }, pad: { S: "" } };
+  return { ...item, pad: { S: "x".repeat(size - itemSize(item)) } };
+}

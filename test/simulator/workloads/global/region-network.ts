@@ -1,0 +1,229 @@
+/**
+ * The run's cluster and one or two more as linked regions. Those have one node each, and faults of their own: crashes, pauses
+ * and wrong clocks. Requests between regions are cut off, lost, held back and repeated.
+ */
+import { CoveyError } from "../../../../core/errors.js";
+import { DEFAULT_ARN_SCOPE } from "../../../../core/ids.js";
+import { nextBetween, nextInteger, shuffle, type Random } from "../../../../core/random.js";
+import { GlobalAdmin } from "../../../../database/global/global-admin.js";
+import { peersOf } from "../../../../database/global/global-table.js";
+import type { Link, RegionCall } from "../../../../database/global/links.js";
+import type { TableDefinition } from "../../../../database/tables/table-definition.js";
+import { SimulatedCluster } from "../../cluster.js";
+import { lateCopies } from "../../faults/late-copies.js";
+import type { ApiResponse, Outcome, SimulatedNode } from "../../node.js";
+import { SystemWatch, type EraLogs } from "../../system-watch.js";
+import type { Run } from "../../workload.js";
+import type { SimulatedClock } from "../../world/clock.js";
+
+export const GLOBAL_TABLE = "Global";
+
+const TIMEOUT_MS = 2_000;
+const LATE_MS = 12_000;
+const YEAR_MS = 365 * 86_400_000;
+
+export class SimulatedRegion {
+  readonly name: string;
+  readonly cluster: SimulatedCluster;
+  readonly logs: EraLogs;
+  /** For each cluster time that its nodes have read, the true time of the first such reading. */
+  readonly readAtMs = new Map<number, number>();
+  /** The ids that the table has had here. */
+  readonly tableIds = new Set<number>();
+  /** A lost region is cut off until the others have removed it. */
+  fate: "stays" | "leaves" | "lost" = "stays";
+
+  constructor(name: string, cluster: SimulatedCluster, logs: EraLogs) {
+    this.name = name;
+    this.cluster = cluster;
+    this.logs = logs;
+    cluster.onServices.push((_, { database: { regions } }) => {
+      const read = regions.nowMs.bind(regions);
+      regions.nowMs = () => {
+        const nowMs = read();
+        if (!this.readAtMs.has(nowMs)) this.readAtMs.set(nowMs, cluster.world.nowMs);
+        for (const { id } of regions.all()) this.tableIds.add(id);
+        return nowMs;
+      };
+    });
+  }
+
+  /** The definition on the running node with the newest catalog. */
+  get table(): TableDefinition | undefined {
+    const [newest] = this.cluster.nodesUp.sort(
+      (a, b) => b.services.systemGroup.version - a.services.systemGroup.version,
+    );
+    return newest?.tables.byName(GLOBAL_TABLE)?.table;
+  }
+
+  hasPeer({ name }: SimulatedRegion): boolean {
+    return peersOf(this.table ?? {}).some((peer) => peer.name === name);
+  }
+
+  /** Sends a request for the table to any node. */
+  async send<Response = ApiResponse>(operation: string, members: object = {}): Promise<Outcome<Response>> {
+    return await this.cluster.send<Response>(this.cluster.world.random, operation, {
+      TableName: GLOBAL_TABLE,
+      ...members,
+    });
+  }
+
+  /** Resolves to undefined if the command fails. */
+  async admin<T>(command: (admin: GlobalAdmin) => Promise<T>): Promise<{ result: T } | undefined> {
+    return await this.cluster
+      .anyNode(this.cluster.world.random)
+      ?.call(async ({ database }) => ({ result: await command(new GlobalAdmin(database.regions)) }));
+  }
+}
+
+export class RegionNetwork {
+  readonly regions: readonly SimulatedRegion[];
+  /** Called when a request arrives. */
+  onRequest: ((from: SimulatedRegion, to: SimulatedRegion, input: object) => void) | undefined;
+  readonly #run: Run;
+  readonly #random: Random;
+  /** Keyed by the names of the sender and the receiver. */
+  readonly #cutUntilMs = new Map<string, number>();
+
+  constructor(run: Run) {
+    this.#run = run;
+    const random = (this.#random = run.world.stream("regions"));
+    const others = ["east", "west"].slice(random.next() < 0.6 ? 0 : 1).map((name) => this.#newRegion(name));
+    this.regions = [new SimulatedRegion(DEFAULT_ARN_SCOPE.region, run.cluster, run.watch.logs), ...others];
+    const global = {
+      tombstoneMs: 2_000,
+      syncMs: 1_000,
+      idleSyncMs: 4_000,
+      pageBytes: [1, 1_500, 100_000][nextInteger(random, 3)]!,
+    };
+    for (const region of this.regions) {
+      region.cluster.tunings.push(() => ({ global }));
+      region.cluster.regionClient = (clock) => (link, call) => this.#call(clock, region, link, call);
+    }
+    // Any tombstone that is held back causes a gap there (G12).
+    if (random.next() < 0.2) others[0]!.cluster.diskBytes = 1;
+  }
+
+  /** The nodes of the other clusters. */
+  get #nodes(): SimulatedNode[] {
+    return this.regions.slice(1).flatMap(({ cluster }) => cluster.nodes);
+  }
+
+  async start(): Promise<void> {
+    for (const node of this.#nodes) void node.start();
+    await this.#run.cluster.until("the other regions are ready", () =>
+      this.#nodes.every(({ waitingFor }) => waitingFor === ""),
+    );
+    for (const from of this.regions)
+      for (const { name: region, cluster } of this.regions.filter((to) => to !== from))
+        await this.#run.retry("the regions are linked", () =>
+          from.admin((admin) => admin.link({ region, clusterId: cluster.newest.clusterId, urls: [] })),
+        );
+  }
+
+  startFaults(): void {
+    const run = this.#run;
+    run.repeat("region cuts", 4_000, (random) => {
+      const [from, to] = shuffle(random, [...this.regions]);
+      this.cut(
+        from!,
+        random.next() < 0.3 ? this.regions : [to!],
+        nextBetween(random, 0, 6_000),
+        random.next() < 0.7,
+      );
+    });
+    run.repeat("region faults", 4_000, async (random) => {
+      const node = this.#nodes[nextInteger(random, this.#nodes.length)]!;
+      const [dice, durationMs] = [random.next(), nextBetween(random, 0, 2_000)];
+      if (dice < 0.35) node.crash({ powerCut: random.next() < 0.5 });
+      else if (dice < 0.5 && node.isRunning) node.clock.pauseUntil(run.world.nowMs + durationMs);
+      else node.skew.errorMs = nextBetween(random, -1, 1) * (dice < 0.9 ? 20_000 : YEAR_MS);
+      await run.world.sleep(durationMs);
+      node.skew.errorMs = 0;
+      void node.start();
+    });
+  }
+
+  /** Replaces any earlier cut between these regions, unless one of them is lost. */
+  cut(
+    from: SimulatedRegion,
+    others: readonly SimulatedRegion[],
+    durationMs: number,
+    isBothWays = true,
+  ): void {
+    for (const to of others)
+      for (const way of [from.name + to.name, to.name + from.name].slice(0, isBothWays ? 2 : 1))
+        if (this.#cutUntilMs.get(way) !== Infinity)
+          this.#cutUntilMs.set(way, this.#run.world.nowMs + durationMs);
+  }
+
+  heal(): void {
+    this.#cutUntilMs.clear();
+    for (const { cluster } of this.regions) cluster.diskBytes = 2 ** 40;
+  }
+
+  stop(): void {
+    for (const node of this.#nodes) node.crash({ powerCut: false });
+  }
+
+  #newRegion(region: string): SimulatedRegion {
+    const {
+      world,
+      cluster: {
+        options: { log, buggify = false },
+      },
+    } = this.#run;
+    const shape = {
+      nodeCount: 1,
+      partitionCount: 1 + nextInteger(this.#random, 2),
+      corruptible: [],
+      buggify,
+    };
+    const observer = new SystemWatch(world, shape, { onStopped: (node) => void node.start() });
+    const cluster = new SimulatedCluster(world, { ...shape, region, prefix: region, observer, log });
+    cluster.disturbances.add(lateCopies(this.#run));
+    return new SimulatedRegion(region, cluster, observer.logs);
+  }
+
+  #call(clock: SimulatedClock, from: SimulatedRegion, link: Link, call: RegionCall): Promise<Uint8Array> {
+    const { world, nemesis } = this.#run;
+    const to = this.regions.find(({ name }) => name === link.region)!;
+    const mayRepeat = call.operation === "MergeItems" || call.operation === "SyncReplica";
+    if (mayRepeat && !nemesis.isHealed && this.#random.next() < 0.2)
+      world.after(nextBetween(this.#random, 0, LATE_MS), () =>
+        this.#run.start(this.#deliver(from, to, call)),
+      );
+    return new Promise((resolve, reject) => {
+      const end = ({ response, error }: Outcome): void =>
+        clock.deliver(() => {
+          if (response !== undefined) resolve(Buffer.from(JSON.stringify(response)));
+          else reject(error ?? new CoveyError("InternalServerError", "no response", { outcome: "unknown" }));
+        });
+      clock.after(TIMEOUT_MS, () => end({ end: "unknown" }));
+      this.#run.start(this.#deliver(from, to, call).then(end));
+    });
+  }
+
+  async #deliver(
+    from: SimulatedRegion,
+    to: SimulatedRegion,
+    { operation, body }: RegionCall,
+  ): Promise<Outcome> {
+    if (!(await this.#travel()) || this.#isCut(from, to)) return { end: "unknown" };
+    const input = JSON.parse(Buffer.from(body).toString()) as object;
+    this.onRequest?.(from, to, input);
+    const outcome = await to.cluster.send(this.#random, operation, input);
+    return (await this.#travel()) ? outcome : { end: "unknown" };
+  }
+
+  #isCut(from: SimulatedRegion, to: SimulatedRegion): boolean {
+    return (this.#cutUntilMs.get(from.name + to.name) ?? 0) > this.#run.world.nowMs;
+  }
+
+  /** Resolves to false if the message is lost. */
+  async #travel(): Promise<boolean> {
+    const dice = this.#run.nemesis.isHealed ? 1 : this.#random.next();
+    await this.#run.world.sleep(nextBetween(this.#random, 5, dice < 0.05 ? 1_500 : 50));
+    return dice > 0.02;
+  }
+}
