@@ -8,7 +8,6 @@ import {
   type Credentials,
 } from "./credentials.js";
 
-const REGION = "us-east-1";
 const DEFAULT_TIMEOUT_MS = 60_000;
 const PROBE_INTERVAL_MS = 1_000;
 const PROBE_TIMEOUT_MS = 3_000;
@@ -16,13 +15,15 @@ const PROBE_TIMEOUT_MS = 3_000;
 const GATEWAY_STATUSES = [502, 504];
 
 /**
- * A node that verifies no signatures still wants to see one. This constant also works where browsers offer no
+ * A node that verifies no signatures still wants to see one. This one also works where browsers offer no
  * cryptography, which is on plain HTTP beyond localhost.
  */
-const UNVERIFIED_SIGNATURE = {
-  authorization: `AWS4-HMAC-SHA256 Credential=console/20120810/${REGION}/dynamodb/aws4_request, SignedHeaders=host, Signature=0`,
-  "x-amz-date": "20120810T000000Z",
-};
+function unverifiedSignature(region: string): Record<string, string> {
+  return {
+    authorization: `AWS4-HMAC-SHA256 Credential=console/20120810/${region}/dynamodb/aws4_request, SignedHeaders=host, Signature=0`,
+    "x-amz-date": "20120810T000000Z",
+  };
+}
 
 export interface NodeRequest {
   readonly service: "dynamodb" | "iam" | "sts" | "covey";
@@ -49,6 +50,8 @@ export interface ConnectionState {
 }
 
 export class Connection {
+  /** A table operation runs in the region that it is signed for, if the table has one of that name (G19). */
+  #region = "unknown";
   #state: ConnectionState = { isReachable: true, credentials: storedCredentials() };
   readonly #listeners = new Set<() => void>();
   readonly #signedOut = new WeakSet<Credentials>();
@@ -71,6 +74,11 @@ export class Connection {
     addEventListener("hashchange", followLink);
   }
 
+  /** `region` must be the cluster's own. */
+  signFor(region: string): void {
+    this.#region = region;
+  }
+
   signIn(credentials: Credentials): void {
     this.#replaceUser(credentials, undefined);
   }
@@ -87,10 +95,10 @@ export class Connection {
     const { service, path = "/", body, signal, timeoutMs = DEFAULT_TIMEOUT_MS } = request;
     const method = body === undefined ? "GET" : "POST";
     const url = location.origin + path;
-    const unsigned = { url, method, headers: request.headers, body, service, region: REGION };
+    const unsigned = { url, method, headers: request.headers, body, service, region: this.#region };
     const { headers } =
       credentials === undefined
-        ? { headers: { ...request.headers, ...UNVERIFIED_SIGNATURE } }
+        ? { headers: { ...request.headers, ...unverifiedSignature(this.#region) } }
         : await new AwsV4Signer({ ...unsigned, ...credentials }).sign();
     try {
       const limit = AbortSignal.any([AbortSignal.timeout(timeoutMs), ...(signal ? [signal] : [])]);

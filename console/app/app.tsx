@@ -16,7 +16,11 @@ export function App({ connection }: { readonly connection: Connection }) {
   const clients = useMemo(() => createClients(connection, credentials), [connection, credentials]);
   const { data, error } = useQuery({
     queryKey: ["authentication"],
-    queryFn: () => clients.admin.call("authentication", undefined),
+    queryFn: async () => {
+      const authentication = await clients.admin.call("authentication", undefined);
+      if (authentication.region !== undefined) connection.signFor(authentication.region);
+      return authentication;
+    },
   });
   if (data === undefined)
     return (

@@ -109,7 +109,10 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     readiness: () => readinessOf(services.notReadyReason()),
     majorityReadiness: () => readinessOf(services.notReadyReason(), services.cutOffReason()),
     metrics: () => services.metrics(),
-    authentication: () => ({ verifiesSignatures: services.verifiesSignatures }),
+    authentication: () => ({
+      verifiesSignatures: services.verifiesSignatures,
+      region: services.regions()?.options.region,
+    }),
     status: () => services.status(),
     load: async () => ({ waitingFor: services.notReadyReason(), ...(await services.load()) }),
     nodes: () => monitor().nodes(),

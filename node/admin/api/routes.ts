@@ -60,8 +60,11 @@ export const ADMIN_ROUTES = {
     method: "GET",
     path: "/authentication",
     permission: "public",
-    description: "Tells the console whether to ask for an access key.",
-    output: z.object({ verifiesSignatures: z.boolean() }),
+    description: "Tells the console whether to ask for an access key, and which region to sign for.",
+    output: z.object({
+      verifiesSignatures: z.boolean(),
+      region: z.string().optional().describe("Absent until the node belongs to a cluster."),
+    }),
   },
   status: {
     method: "GET",
