@@ -8,6 +8,7 @@ import { registerBackgroundMetrics } from "../metrics/background-metrics.js";
 import { registerBackupMetrics } from "../metrics/backup-metrics.js";
 import { registerFeedMetrics } from "../metrics/feed-metrics.js";
 import { metricsOf } from "../metrics/collectors.js";
+import { registerGlobalMetrics } from "../metrics/global-metrics.js";
 import { registerJobMetrics } from "../metrics/job-metrics.js";
 import { registerLeaderMetrics } from "../metrics/leader-metrics.js";
 import { registerReplicationMetrics } from "../metrics/replication-metrics.js";
@@ -51,6 +52,7 @@ export function registerClusterMetrics(
   registerBackgroundMetrics(registry, services.background);
   registerFeedMetrics(registry, database.jobs, database.indexWaits);
   registerVectorMetrics(registry, services.vectors);
+  registerGlobalMetrics(registry, database.regions);
   registerLimitMetrics(registry, () => {
     const { capacity, inspector } = database;
     return inspector

@@ -4,7 +4,8 @@
  * message added.
  */
 import { operationNamed, REGION_OPERATIONS } from "../../database/operations/index.js";
-import type { RequestMetrics, RequestRecorder } from "../metrics/request-metrics.js";
+import { REGIONS_API } from "../../database/operations/traits.js";
+import { REGIONS_PROTOCOL, type RequestMetrics, type RequestRecorder } from "../metrics/request-metrics.js";
 
 export const API_VERSION = "20120810";
 const DATABASE_PREFIX = `DynamoDB_${API_VERSION}.`;
@@ -45,7 +46,7 @@ export class Targets {
         operation,
         hasResponseBody,
         isForwarded,
-        recorder: metrics.recorder("dynamodb", operation),
+        recorder: metrics.recorder(api === REGIONS_API ? REGIONS_PROTOCOL : "dynamodb", operation),
       });
     }
     this.unknown = metrics.recorder("dynamodb", UNKNOWN);

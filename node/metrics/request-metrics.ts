@@ -12,6 +12,9 @@ import { LatencyHistogram } from "./latency-histogram.js";
 
 const DURATION = "covey_request_duration_seconds";
 
+/** The protocol label of other regions' requests. The alerts on clients' requests leave them out. */
+export const REGIONS_PROTOCOL = "regions";
+
 const ON_DEMAND_MAXIMUM = "MaxOnDemandThroughputExceeded";
 
 /**
@@ -73,10 +76,12 @@ export class RequestMetrics {
     );
   }
 
+  /** Counts only clients' requests. */
   totals(): RequestTotals {
     const totals = { total: 0, throttled: 0, overCapacity: 0, errors: 0, clientErrors: 0 };
     const latencies: number[] = [];
-    for (const { latency, errors } of this.#recorders.values()) {
+    for (const { protocol, latency, errors } of this.#recorders.values()) {
+      if (protocol === REGIONS_PROTOCOL) continue;
       totals.total += latency.count;
       [...latency.counts].forEach((count, bucket) => (latencies[bucket] = (latencies[bucket] ?? 0) + count));
       for (const [code, count] of errors) totals[kindOf(code)] += count;

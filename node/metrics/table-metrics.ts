@@ -9,8 +9,8 @@ import type { Direction, TableMeter } from "../../database/tables/table-meter.js
 import { metricsOf, type Sample } from "./collectors.js";
 import { LatencyHistogram } from "./latency-histogram.js";
 
-const TABLES_MAX = 100;
-const OTHER = "(other)";
+export const TABLES_MAX = 100;
+export const OTHER = "(other)";
 /** A table that has been idle for this long may be evicted to make room for another. */
 const IDLE_MS = 3_600_000;
 

@@ -42,13 +42,19 @@ const node = 'job="covey",instance="node-1:8080"';
 const other = 'job="covey",instance="node-2:8080"';
 const requests = { [`covey_request_duration_seconds_count{${node},operation="PutItem"}`]: growing(1_000) };
 const errors = (code: string): Situation => ({
-  given: requests,
+  // Other regions' requests must neither fire the alert nor hide the clients' errors.
+  given: {
+    ...requests,
+    [`covey_request_duration_seconds_count{${node},protocol="regions"}`]: growing(100_000),
+    [`covey_request_errors_total{${node},protocol="regions",code="${code}"}`]: growing(500),
+  },
   ...one(`covey_request_errors_total{${node},code="${code}"}`, growing(50), growing(1)),
 });
 const slow = (name: string, labels: string, bad: [string, string], good: [string, string]): Situation => ({
   bad: histogram(name, labels, bad),
   good: histogram(name, labels, good),
 });
+const replica = 'table="orders",peer_region="eu-west-1"';
 const diskSize = { [`covey_disk_size_bytes{${node}}`]: always(1_000) };
 
 const SITUATIONS: Readonly<Record<string, Situation>> = {
@@ -127,6 +133,25 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
   },
   CoveyBackupDamaged: one(`covey_backup_damage_reports{${node}}`, always(1), always(0)),
   CoveyRestoreTestLate: one(`covey_backup_restore_test_late_seconds{${node}}`, always(90_000), always(600)),
+  // The other node is cut off. The bad case has no watermark, and the good one is an idle table.
+  CoveyRegionBehind: {
+    given: {
+      [`covey_global_watermark_age_seconds{${other},${replica},direction="sent"}`]: "Inf ".repeat(61),
+      [`covey_global_watermark_age_seconds{${node},${replica},direction="received"}`]: always(5),
+    },
+    ...one(
+      `covey_global_watermark_age_seconds{${node},${replica},direction="sent"}`,
+      "Inf ".repeat(61),
+      always(65),
+    ),
+  },
+  CoveyRegionGap: one(`covey_global_gap{${node},${replica}}`, always(1), always(0)),
+  CoveyRegionClocksDiffer: one(
+    `covey_global_clock_offset_seconds{${node},${replica}}`,
+    always(-2),
+    always(0.2),
+  ),
+  CoveyRegionConflicts: one(`covey_global_conflicts_total{${node},${replica}}`, "0+0x30 1+0x30", always(1)),
   CoveyInsecure: one(`covey_insecure{${node}}`, always(1), always(0)),
   CoveyVectorMemoryFull: one(`covey_vector_row_scans_total{${node}}`, growing(1), always(5)),
   CoveyIndexBehind: one(`covey_outbox_age_seconds{${node},partition="3"}`, always(30), always(0.1)),

@@ -1,6 +1,6 @@
 # Alert rules for Prometheus. The chart makes a PrometheusRule of them.
 #
-# critical: requests are failing or data is at risk; page someone. warning: investigate during working hours.
+# critical: requests are failing or data is at risk; page someone. warning: investigate during working hours. info: may need no action.
 # runbook_url is a path in Covey's repository.
 groups:
   - name: covey-availability
@@ -64,8 +64,8 @@ groups:
     rules:
       - alert: CoveyRequestsFail
         expr: |
-          sum by (job) (rate(covey_request_errors_total{code=~"InternalServerError|ServiceUnavailable"}[5m]))
-            / sum by (job) (rate(covey_request_duration_seconds_count[5m])) > 0.01
+          sum by (job) (rate(covey_request_errors_total{protocol!="regions",code=~"InternalServerError|ServiceUnavailable"}[5m]))
+            / sum by (job) (rate(covey_request_duration_seconds_count{protocol!="regions"}[5m])) > 0.01
         for: 5m
         labels:
           severity: critical
@@ -75,8 +75,8 @@ groups:
           runbook_url: docs/runbooks/CoveyRequestsFail.md
       - alert: CoveyRequestsThrottled
         expr: |
-          sum by (job) (rate(covey_request_errors_total{code="ThrottlingException"}[5m]))
-            / sum by (job) (rate(covey_request_duration_seconds_count[5m])) > 0.01
+          sum by (job) (rate(covey_request_errors_total{protocol!="regions",code="ThrottlingException"}[5m]))
+            / sum by (job) (rate(covey_request_duration_seconds_count{protocol!="regions"}[5m])) > 0.01
         for: 10m
         labels:
           severity: warning
@@ -327,6 +327,43 @@ groups:
           summary: No restore test has passed for too long
           description: "A restore test has been due for {{ $value | humanizeDuration }}, so a new cluster may be unable to restore the backups."
           runbook_url: docs/runbooks/CoveyBackupDamaged.md
+  - name: covey-regions
+    rules:
+      # A node that is cut off has an old watermark, so use the lowest age. Without a watermark, the age is +Inf.
+      - alert: CoveyRegionBehind
+        expr: max without (direction) (min by (job, table, peer_region, direction) (covey_global_watermark_age_seconds)) > 300
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Replication of {{ $labels.table }} with {{ $labels.peer_region }} is behind
+          description: One region may lack more than 5 minutes of the other's writes.
+          runbook_url: docs/runbooks/CoveyRegionBehind.md
+      - alert: CoveyRegionGap
+        expr: max by (job, table, peer_region) (covey_global_gap) == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.table }} no longer replicates with {{ $labels.peer_region }}"
+          description: That region has missed deletions. The two differ until you resync the table or remove the region.
+          runbook_url: docs/runbooks/CoveyRegionGap.md
+      - alert: CoveyRegionClocksDiffer
+        expr: max by (job, peer_region) (abs(covey_global_clock_offset_seconds)) > 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: The clocks of {{ $labels.peer_region }} differ from this region's
+          description: "They are {{ $value | humanizeDuration }} apart, so an earlier write can win a conflict."
+          runbook_url: docs/runbooks/CoveyRegionClocksDiffer.md
+      - alert: CoveyRegionConflicts
+        expr: sum by (job, table) (increase(covey_global_conflicts_total[1h])) > 0
+        labels:
+          severity: info
+        annotations:
+          summary: Writes to {{ $labels.table }} have lost conflicts
+          description: "In the last hour, other regions replaced about {{ $value | humanize }} writes that they had not seen."
+          runbook_url: docs/runbooks/CoveyRegionConflicts.md
   - name: covey-security
     rules:
       - alert: CoveyInsecure

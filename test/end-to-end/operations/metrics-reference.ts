@@ -11,6 +11,7 @@ const SECTIONS: readonly (readonly [string, RegExp])[] = [
   ["Tables", /^covey_(table|capacity|consumed|throttled|items|stream)/],
   ["Vector search", /^covey_vector_/],
   ["Global indexes", /^covey_(outbox|index)/],
+  ["Global tables", /^covey_global_/],
   ["Backups", /^covey_backup_/],
   ["Background jobs", /^covey_(job|background)_/],
   ["Leaders and logs", /^covey_(elections|leader|log|operations|quorum|clock|partitions_(leading|w))/],
