@@ -1,12 +1,13 @@
 /** `covey doctor` checks the cluster, and can write a file for a bug report. */
 import { writeFile } from "node:fs/promises";
 import { isLarge } from "../../node/admin/api/node-groups.js";
-import { VERSION } from "../../core/version.js";
+import { CLUSTER_VERSION_0_2, VERSION } from "../../core/version.js";
 import type { AdminClient } from "../admin/admin-client.js";
 import { CommandError, type CommandContext } from "../command-context.js";
 import { counted, escapeControls } from "../format.js";
 import { findingsOf, type Finding } from "./findings.js";
 import { clientOf, jsonOf, type InspectOptions } from "./options.js";
+import { regionFindings } from "./region-findings.js";
 import { shorten } from "./trouble.js";
 
 const LABELS = { ok: "ok", warning: "WARNING", problem: "PROBLEM" };
@@ -22,7 +23,10 @@ export async function doctor(
   const status = await node.call("status");
   const cluster = status.epoch === 0 ? undefined : await clusterOf(node);
   const findings: Finding[] = cluster
-    ? findingsOf(cluster.nodes, cluster.topology, cluster.backups)
+    ? [
+        ...findingsOf(cluster.nodes, cluster.topology, cluster.backups),
+        ...(cluster.regions ? regionFindings(cluster.regions) : []),
+      ]
     : [
         {
           check: "nodes",
@@ -54,7 +58,11 @@ async function clusterOf(node: AdminClient) {
     node.call("topology"),
     node.call("backupStatus"),
   ]);
-  return { nodes, topology, backups };
+  // Until this version there are no global tables, and the node may lack their route.
+  if (topology.clusterVersion < CLUSTER_VERSION_0_2) return { nodes, topology, backups };
+  // The links stay out of a bundle.
+  const { region, nowMs, tables } = await node.call("regions");
+  return { nodes, topology, backups, regions: { region, nowMs, tables } };
 }
 
 /** The rest of a bundle. `/cluster/hot` is left out, because it has keys. */
