@@ -14,7 +14,7 @@ export interface Conflict {
   /** The region that made the winning write. */
   readonly region: string;
   readonly key: Item;
-  /** Each is undefined if that write was a deletion. */
+  /** Each is undefined if that write was a deletion, or if the stream's view omits that image. */
   readonly winner: Item | undefined;
   readonly loser: Item | undefined;
 }

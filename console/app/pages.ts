@@ -3,6 +3,7 @@ import {
   BroadcastIcon,
   CreditCardIcon,
   FlameIcon,
+  GlobeIcon,
   HistoryIcon,
   IssueDraftIcon,
   KeyIcon,
@@ -29,6 +30,7 @@ export const PAGES: Readonly<Record<(typeof SECTIONS)[number], readonly PageEntr
     page("/", "Overview", MeterIcon, () => import("../pages/overview/page.js")),
     page("/ring", "Ring", IssueDraftIcon, () => import("../pages/ring/page.js")),
     page("/hot-spots", "Hot spots", FlameIcon, () => import("../pages/hot-spots/page.js")),
+    page("/regions", "Regions", GlobeIcon, () => import("../pages/regions/page.js")),
   ],
   Data: [
     page("/tables", "Tables", TableIcon, () => import("../pages/tables/page.js")),

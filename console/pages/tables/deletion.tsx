@@ -92,6 +92,9 @@ function EmptyDialog({ table, onClose }: Props) {
         This tab deletes the items one batch at a time, so keep it open. A stream records each deletion. Items
         that are written meanwhile may remain.
       </Text>
+      {table.Replicas && (
+        <Text fw={600}>This is a global table, so the items are deleted in every region.</Text>
+      )}
       {count !== undefined && (
         <Group justify="space-between">
           <Text fw={500}>{formatCount(count)} deleted so far</Text>
@@ -125,6 +128,7 @@ function DeleteDialog({ table, onClose }: Props) {
       onClose={onClose}
     >
       <Text>This deletes the table with all its items and indexes. It cannot be undone.</Text>
+      {table.Replicas && <Text>Its replicas in other regions remain.</Text>}
     </ConfirmDialog>
   );
 }

@@ -1,0 +1,106 @@
+import { Anchor, Badge, Group, Table, Text } from "@mantine/core";
+import { REGION_CLOCK_OFFSET_MS_MAX, WATERMARK_AGE_MS_MAX } from "../../../node/admin/api/global-routes.js";
+import type { RouteOutput } from "../../../node/admin/api/routes.js";
+import { addressOf } from "../../api/address.js";
+import { formatDate, formatDuration } from "../../components/format.js";
+import { Panel } from "../../components/page.js";
+import { PagedList } from "../../components/paged-list.js";
+
+type Status = Pick<RouteOutput<"regions">, "nowMs" | "tables">;
+type GlobalTable = Status["tables"][number];
+
+interface Row {
+  readonly table: GlobalTable;
+  /** Undefined if the table has no other region left. */
+  readonly replica?: GlobalTable["replicas"][number];
+}
+
+const COLUMNS = ["Table", "Other region", "Sent up to", "Received up to", "State"];
+
+/** One row for each table and other region. */
+export function Replicas({ nowMs, tables }: Status) {
+  const rows = tables.flatMap((table): Row[] =>
+    table.replicas.length === 0 ? [{ table }] : table.replicas.map((replica) => ({ table, replica })),
+  );
+  const nameOf = ({ table, replica }: Row): string => `${table.name} ${replica?.region ?? ""}`;
+  return (
+    <Panel
+      title="Replication"
+      description="Every write before these times has arrived. They advance every 5 s, or once a minute while a table is idle."
+    >
+      <PagedList
+        noun="replicas"
+        rows={rows}
+        nameOf={nameOf}
+        head={COLUMNS.map((title) => (
+          <Table.Th key={title}>{title}</Table.Th>
+        ))}
+      >
+        {(row) => (
+          <Table.Tr key={nameOf(row)} style={{ verticalAlign: "baseline" }}>
+            <Table.Td>
+              <Anchor
+                fw={600}
+                href={addressOf("/regions", { table: row.table.name })}
+                title="Show its conflicts"
+              >
+                {row.table.name}
+              </Anchor>
+            </Table.Td>
+            <Table.Td>{row.replica?.region ?? "none"}</Table.Td>
+            <Watermark nowMs={nowMs} untilMs={row.replica?.sentUntilMs} />
+            <Watermark nowMs={nowMs} untilMs={row.replica?.receivedUntilMs} />
+            <State row={row} nowMs={nowMs} />
+          </Table.Tr>
+        )}
+      </PagedList>
+    </Panel>
+  );
+}
+
+function Watermark({ nowMs, untilMs }: { readonly nowMs: number; readonly untilMs: number | undefined }) {
+  if (untilMs === undefined) return <Table.Td c="dimmed">not yet</Table.Td>;
+  return (
+    <Table.Td title={formatDate(untilMs)}>{formatDuration(Math.max(1_000, nowMs - untilMs))} ago</Table.Td>
+  );
+}
+
+function State({ row, nowMs }: { readonly row: Row; readonly nowMs: number }) {
+  const [label, color] = stateOf(row, nowMs);
+  return (
+    <Table.Td w="40%" miw={260}>
+      <Group gap={6}>
+        <Badge color={color}>{label}</Badge>
+        {row.table.isFrozen && <Badge color="blue">Frozen here</Badge>}
+      </Group>
+      {notesOf(row).map((note) => (
+        <Text key={note} size="xs" mt={4} style={{ whiteSpace: "normal", overflowWrap: "anywhere" }}>
+          {note}
+        </Text>
+      ))}
+    </Table.Td>
+  );
+}
+
+function stateOf({ table, replica }: Row, nowMs: number): [label: string, color: string] {
+  if (replica?.hasGap) return ["Gap", "red"];
+  if ((table.problem ?? replica?.problem) !== undefined) return ["Failing", "red"];
+  if (replica === undefined || [table.state, replica.state].includes("DELETING"))
+    return ["Leaving", "yellow"];
+  const { sentUntilMs, receivedUntilMs } = replica;
+  if (sentUntilMs === undefined || receivedUntilMs === undefined) return ["Copying", "yellow"];
+  return nowMs - Math.min(sentUntilMs, receivedUntilMs) > WATERMARK_AGE_MS_MAX
+    ? ["Behind", "red"]
+    : ["Replicating", "teal"];
+}
+
+function notesOf({ table, replica }: Row): string[] {
+  const aheadMs = replica?.clockAheadMs ?? 0;
+  return [
+    table.problem,
+    replica?.problem,
+    Math.abs(aheadMs) > REGION_CLOCK_OFFSET_MS_MAX &&
+      `Its clocks are ${formatDuration(Math.abs(aheadMs))} ${aheadMs > 0 ? "ahead" : "behind"}.`,
+    table.pendingSettings.length > 0 && `Not applied here yet: ${table.pendingSettings.join(", ")}.`,
+  ].filter((note) => typeof note === "string");
+}

@@ -1,0 +1,99 @@
+/** The Regions page of eu-west-1, which gets linked to us-east-1. The tests build on each other. */
+import {
+  CreateTableCommand,
+  DeleteItemCommand,
+  PutItemCommand,
+  UpdateTableCommand,
+} from "@aws-sdk/client-dynamodb";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { AdminClient } from "../../../cli/admin/admin-client.js";
+import { Connection } from "../../../cli/connection.js";
+import { doctor } from "../../../cli/inspect/doctor.js";
+import { hurriedContext } from "../../cli/admin-stand-in.js";
+import { needs } from "../../harness/requirements.js";
+import type { LocalNodes } from "../../support/local-nodes.js";
+import { tableRequest } from "../../support/tables.js";
+import { useNodes } from "../support/use-nodes.js";
+import { until } from "../support/waiting.js";
+import { expectAccessible, MARKUP, saveScreenshots, useConsole } from "./harness.js";
+
+const TableName = "orders";
+const NOWHERE = "http://127.0.0.1:1";
+
+const cluster = (region: string) => ({
+  count: 1,
+  environment: { COVEY_REGION: region, COVEY_PARTITIONS: "4" },
+});
+const admin = (nodes: LocalNodes) => new AdminClient(nodes.admin[0]!, Connection.of({}, {}));
+
+describe("the Regions page", needs("chromium"), () => {
+  const covey = useConsole(cluster("eu-west-1"));
+  const other = useNodes(cluster("us-east-1"));
+
+  /** Links the regions both ways. With `NOWHERE`, it cuts them off from each other. */
+  async function link(url?: string): Promise<void> {
+    for (const [from, to] of [
+      [covey.nodes, other()],
+      [other(), covey.nodes],
+    ] as const) {
+      const { region, accountId, clusterId } = await admin(to).call("regions");
+      await admin(from).call("linkRegion", { region, accountId, clusterId, urls: [url ?? to.http[0]!] });
+    }
+  }
+
+  it("follows a cluster from no link to a table that replicates", async () => {
+    const page = await covey.open("/regions");
+    await page.getByText("No other regions").waitFor();
+    await saveScreenshots(page, "regions-empty");
+    await link();
+    await page.getByText("No global tables").waitFor();
+    await covey.sdk.send(new CreateTableCommand(tableRequest(TableName, "pk:S")));
+    await covey.sdk.send(
+      new UpdateTableCommand({ TableName, ReplicaUpdates: [{ Create: { RegionName: "us-east-1" } }] }),
+    );
+    await page.getByRole("row", { name: /orders us-east-1 .* ago .* ago Replicating/ }).waitFor();
+    await saveScreenshots(page, "regions");
+    await page.getByRole("link", { name: TableName }).click();
+    await page.getByText("No conflicts").waitFor();
+  });
+
+  it("shows a failing link, as covey doctor does, and then the winners and losers of the conflicts", async () => {
+    const remote = other().sdk(0);
+    onTestFinished(() => remote.destroy());
+    const put = (pk: string, note: string) =>
+      new PutItemCommand({ TableName, Item: { pk: { S: pk }, note: { S: note } } });
+    await link(NOWHERE);
+    await covey.sdk.send(put("changed", MARKUP));
+    await covey.sdk.send(put("removed", "keep it"));
+    await remote.send(put("changed", "ship today"));
+    await remote.send(put("written once", "no conflict"));
+    await remote.send(new DeleteItemCommand({ TableName, Key: { pk: { S: "removed" } } }));
+    const page = await covey.open(`/regions?table=${TableName}`);
+    await page.getByRole("row", { name: /Failing .*us-east-1/ }).waitFor();
+    // A DescribeTable that was signed for us-east-1 would be forwarded there, and fail (G19).
+    await page.getByText("No conflicts").waitFor();
+    await saveScreenshots(page, "regions-failing");
+    let findings = "";
+    const context = hurriedContext((text) => (findings += text));
+    await expect(doctor({ admin: covey.nodes.admin[0]!, output: "table" }, context)).rejects.toThrow(
+      "problem",
+    );
+    expect(findings).toMatch(/PROBLEM +regions +orders cannot be sent to us-east-1/);
+
+    await link();
+    await until("the other region's writes have arrived", async () => {
+      const { behind } = await admin(other()).call("globalWait", { table: TableName, timeoutMs: 5_000 });
+      return behind.length === 0;
+    });
+    await page.getByRole("button", { name: "Refresh" }).click();
+    await page.getByText("2 conflicts").waitFor();
+    const entry = (name: string) =>
+      page.getByRole("listitem").filter({ has: page.getByRole("link", { name }) });
+    expect(await entry("changed").getByRole("cell").allInnerTexts()).toEqual([MARKUP, "ship today"]);
+    await entry("removed").getByText("Winner from us-east-1: deleted").waitFor();
+    await expectAccessible(page);
+    await saveScreenshots(page, "regions-conflicts");
+    await entry("removed").getByRole("button", { name: "Loser from eu-west-1" }).click();
+    await page.getByRole("dialog").getByText("keep it").waitFor();
+  });
+});
