@@ -42,12 +42,12 @@ export class GlobalAdmin {
     await this.#regions.links.remove(region, () => this.#refuseIfUsed(region));
   }
 
-  /** Resolves to the round trip in milliseconds, if this node reaches the region and is accepted there. */
-  async check(region: string): Promise<number> {
+  /** Resolves to the round trip in milliseconds, if this node reaches the region and is accepted there. `link` need not be stored. */
+  async check(region: string, link?: Link): Promise<number> {
     const { clock, group } = this.#regions.options;
     await group.refresh();
     const startMs = clock.monotonicMs();
-    await this.#regions.links.call(region, "CheckLink", { members: {}, reply: z.object({}) });
+    await this.#regions.links.call(region, "CheckLink", { members: {}, reply: z.object({}), link });
     return clock.monotonicMs() - startMs;
   }
 

@@ -72,6 +72,8 @@ interface CallOptions<Reply> {
   readonly spliced?: SplicedMember;
   readonly reply: z.ZodType<Reply>;
   readonly signal?: AbortSignal | undefined;
+  /** Used instead of the stored link. */
+  readonly link?: Link | undefined;
 }
 
 export class Links implements WrappedKeys {
@@ -106,6 +108,8 @@ export class Links implements WrappedKeys {
         throw new CoveyError("LimitExceededException", `a cluster can have at most ${LINKS_MAX} links`);
       return [this.#records.change(region, { ...link, key })];
     });
+    // The caller may now delete the previous key.
+    await group.untilEverywhere();
   }
 
   /** Does nothing if there is no such link. `check` is as for `put`. */
@@ -120,10 +124,9 @@ export class Links implements WrappedKeys {
   async call<Reply>(
     region: string,
     operation: RegionCall["operation"],
-    { members, spliced, reply, signal }: CallOptions<Reply>,
+    { members, spliced, reply, signal, link = this.#open(region) }: CallOptions<Reply>,
   ): Promise<Reply> {
     const own = this.#options;
-    const { key, ...link } = this.require(region);
     const common: LinkMembers = {
       SourceRegion: own.region,
       SourceCluster: own.clusterId,
@@ -139,9 +142,8 @@ export class Links implements WrappedKeys {
       timeoutMs: TIMEOUT_MS,
       signal,
     };
-    const credentials = key && this.#unwrap(region, key);
     try {
-      return parseDocument(reply, await own.client({ ...link, region, credentials }, call), REPLY_BYTES_MAX);
+      return parseDocument(reply, await own.client(link, call), REPLY_BYTES_MAX);
     } catch (cause) {
       if (cause instanceof FormatError)
         throw new CoveyError("InternalServerError", `${region} sent an invalid reply: ${cause.message}`, {
@@ -197,6 +199,11 @@ export class Links implements WrappedKeys {
     throw validationError(
       `${this.#options.region} has no link to the region ${region}: run "covey region link"`,
     );
+  }
+
+  #open(region: string): Link {
+    const { key, ...link } = this.require(region);
+    return { ...link, region, credentials: key && this.#unwrap(region, key) };
   }
 
   #wrap({ accessKeyId: id, secretAccessKey }: Credentials): StoredLink["key"] {

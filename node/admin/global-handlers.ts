@@ -34,13 +34,15 @@ export function globalHandlers(regions: () => Regions): GlobalHandlers {
         tables: admin().status(),
       };
     },
-    linkRegion: ({ accountId, urls, ...link }) => {
+    linkRegion: async ({ accountId, urls, checksFirst, ...rest }) => {
       const own = regions().options.accountId;
       if (accountId !== own)
         throw validationError(
           `linked clusters need the same account id, but these have ${own} and ${accountId}`,
         );
-      return empty(admin().link({ ...link, urls: urls.map(checkedUrl) }));
+      const link = { ...rest, urls: urls.map(checkedUrl) };
+      if (checksFirst) await admin().check(link.region, link);
+      return await empty(admin().link(link));
     },
     checkLink: async ({ region }) => ({ roundTripMs: await admin().check(region) }),
     unlinkRegion: ({ region }) => empty(admin().unlink(region)),

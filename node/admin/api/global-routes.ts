@@ -102,6 +102,10 @@ export const GLOBAL_ROUTES = {
       credentials: z
         .strictObject({ accessKeyId: z.string().regex(/^\w{1,128}$/), secretAccessKey: z.string().max(256) })
         .optional(),
+      checksFirst: z
+        .boolean()
+        .optional()
+        .describe("Store the link only if it works. The link back must exist."),
     }),
     audit: "call",
   },
