@@ -366,7 +366,10 @@ export class DynamoDbHandler {
       timeoutMs: undefined,
       session: undefined,
       region: this.#options.usesRequestRegion === true ? signedRegion(exchange.post.headers) : undefined,
-      signedRegion: target.isForwarded ? signedRegion(exchange.post.headers) : undefined,
+      signedRegion:
+        target.isForwarded && !exchange.post.headers.staysLocal
+          ? signedRegion(exchange.post.headers)
+          : undefined,
       trace: exchange.trace,
     });
     return this.#maybeCompressed(exchange.post.headers, contentType, target.hasResponseBody ? body : NO_BODY);

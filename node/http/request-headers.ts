@@ -28,6 +28,8 @@ export interface RequestHeaders {
   sdkRequest: string | undefined;
   /** The client's W3C Trace Context header. */
   traceparent: string | undefined;
+  /** True with `Covey-Replica: local`: the request is for this cluster, whatever region it is signed for (G19). */
+  staysLocal: boolean;
 }
 
 /** Returns empty headers for `addHeader` to fill in. */
@@ -49,6 +51,7 @@ export function noHeaders(): RequestHeaders {
     invocationId: undefined,
     sdkRequest: undefined,
     traceparent: undefined,
+    staysLocal: false,
   };
 }
 
@@ -98,6 +101,9 @@ export function addHeader(headers: RequestHeaders, name: string, value: string):
       break;
     case "traceparent":
       headers.traceparent ??= value;
+      break;
+    case "covey-replica":
+      headers.staysLocal ||= value === "local";
       break;
     case "content-encoding":
       headers.contentEncoding ??= value;
