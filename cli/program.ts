@@ -13,6 +13,7 @@ import { report } from "./command-context.js";
 import type { ConnectionOptions } from "./connection.js";
 import { addControllerCommand } from "./controller/command.js";
 import { addDataCommands } from "./data/commands.js";
+import { addGlobalCommands } from "./global/commands.js";
 import { addIdentityCommands } from "./identities/commands.js";
 import { defineNow } from "./late-definitions.js";
 import { addNodeCommands } from "./node-commands.js";
@@ -54,6 +55,7 @@ export function createProgram(startNode: StartNode): Command {
   addBackupCommands(program, { ...shared, ...streams }, report);
   const context = { ...shared, print };
   addClusterCommands(program, context);
+  addGlobalCommands(program, { ...context, ...streams });
   program.commandsGroup("Security:");
   addSecretCommands(program, context, report);
   addIdentityCommands(program, context, report);

@@ -24,7 +24,7 @@ export class RetryingAdmin {
   #hasSucceeded = false;
 
   constructor(context: Pick<DataContext, "clock" | "note">, options: AdminOptions) {
-    this.#client = new AdminClient(options.admin, Connection.of(options));
+    this.#client = new AdminClient(options.admin, Connection.of(options, options.environment));
     this.#context = context;
     this.#timeoutMs = options.timeout;
   }

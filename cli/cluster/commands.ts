@@ -117,7 +117,7 @@ function addUpgradeCommands(program: Command, context: CommandContext): void {
 }
 
 /** Returns a function that adds a subcommand with the options for reaching an admin port. */
-function adderOf(parent: Command, context: CommandContext) {
+export function adderOf(parent: Command, context: CommandContext) {
   return (usage: string, description: string, examples: readonly string[]): Command =>
     withConnectionOptions(parent.command(usage))
       .description(description)

@@ -2,7 +2,7 @@
 import { Option, type Command } from "commander";
 import { durationOption } from "../duration.js";
 import type { DataContext, DataOptions } from "./context.js";
-import { add, collect, outputOption, wholeNumber, yesOption } from "./flags.js";
+import { add, collect, outputOption, typedOption, wholeNumber, yesOption } from "./flags.js";
 import type * as handlers from "./handlers.js";
 import type { ReadOptions, SearchOptions } from "./items.js";
 import { addMigrateCommand } from "./migrate/definition.js";
@@ -91,7 +91,7 @@ function addTableCommands(table: Command, run: Run): void {
       run(options, ({ tables }, session) => tables.describe(session, name, options)),
     );
 
-  add(table, "update <table>", "change a table's indexes, stream, TTL or deletion protection", [
+  add(table, "update <table>", "change a table's indexes, replicas, stream, TTL or deletion protection", [
     "covey table update sessions --add-index by_user=user_id:S",
     "covey table update sessions --remove-index by_user --stream off --no-ttl --yes",
   ])
@@ -99,6 +99,12 @@ function addTableCommands(table: Command, run: Run): void {
     .option("--add-index <name=key>", "add a global index and wait for its backfill; repeatable", collect)
     .option("--add-vector-index <definition>", "the same for a vector index; repeatable", collect)
     .option("--remove-index <name>", "remove a global or vector index; repeatable", collect)
+    .option(
+      "--add-replica <region>",
+      "replicate to a linked region, and wait for the copy; repeatable",
+      collect,
+    )
+    .option("--remove-replica <region>", "delete the table in another region; repeatable", collect)
     .addOption(new Option("--stream <view>", "start or end the stream").choices([...STREAM_VIEWS, "off"]))
     .option("--ttl <attribute>", "delete items when this time, in seconds since 1970, has passed")
     .option("--no-ttl", "stop deleting expired items")
@@ -300,8 +306,4 @@ function attributesOption(): Option {
   return new Option("--attributes <name,...>", "read only these attributes").argParser((text) =>
     text.split(",").map((name) => name.trim()),
   );
-}
-
-function typedOption(): Option {
-  return new Option("--dynamodb-json", 'use the typed form, such as {"N": "7"}, which keeps sets and binary');
 }

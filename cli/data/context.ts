@@ -24,6 +24,8 @@ export interface DataOptions extends ConnectionOptions {
   readonly output?: Format;
   readonly dynamodbJson?: true;
   readonly yes?: true;
-  /** Set by a command with two endpoints, whose flags start with `--from` or `--to`. */
-  readonly side?: "from" | "to";
+  /** Set by a command with two endpoints, whose flags start with `--from`, `--to` or `--peer`. */
+  readonly side?: "from" | "to" | "peer";
+  /** The variables that `Connection` reads. Default: those of this process. */
+  readonly environment?: NodeJS.ProcessEnv;
 }

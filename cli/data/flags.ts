@@ -40,3 +40,7 @@ export function wholeNumber(max: number): (text: string) => number {
     throw new InvalidArgumentError(`It must be a whole number from 1 to ${max}.`);
   };
 }
+
+export function typedOption(): Option {
+  return new Option("--dynamodb-json", 'use the typed form, such as {"N": "7"}, which keeps sets and binary');
+}

@@ -34,6 +34,8 @@ const NOT_REPEATABLE = /^(UpdateItem|(Batch)?ExecuteStatement)$/;
 export interface Endpoint {
   readonly url: URL;
   readonly region: string;
+  /** Tells Covey not to forward table operations to the replica in `region` (G19). */
+  readonly staysLocal?: boolean;
   readonly credentials: () => Promise<Credentials>;
   readonly agent: Agent;
   readonly clock: Clock;
@@ -104,13 +106,18 @@ export class HttpApi implements DynamoApi {
     body: Buffer,
     signal: AbortSignal | undefined,
   ): Promise<Output<Name>> {
-    const { region, agent, clock } = this.#endpoint;
+    const { region, staysLocal, agent, clock } = this.#endpoint;
     const url = unsigned["x-amz-target"]!.startsWith("DynamoDBStreams")
       ? streamsUrl(this.#endpoint.url)
       : this.#endpoint.url;
     const credentials = await this.#endpoint.credentials();
     const headers = signRequest(
-      { method: "POST", path: url.pathname + url.search, headers: { ...unsigned, host: url.host }, body },
+      {
+        method: "POST",
+        path: url.pathname + url.search,
+        headers: { ...unsigned, ...(staysLocal && { "covey-replica": "local" }), host: url.host },
+        body,
+      },
       { credentials, region, service: "dynamodb", nowMs: clock.wallMs() },
     );
     signal?.throwIfAborted();

@@ -14,6 +14,7 @@ import type { DataContext, DataOptions } from "./context.js";
 import { HttpApi, UncertainWrite, type RetryOptions } from "./http-api.js";
 import { escapeControls } from "../format.js";
 
+const SIDES = { from: "source", to: "target", peer: "other cluster" };
 const PLACEHOLDER = { accessKeyId: "covey", secretAccessKey: "covey" };
 /** Captures the region. */
 const AWS_HOST = /(?:^|\.)dynamodb(?:-fips)?\.([\w-]+)\.(?:(?:vpce\.)?amazonaws\.com(?:\.cn)?|api\.aws)$/;
@@ -57,7 +58,9 @@ export async function withSession(
   const awsRegion = AWS_HOST.exec(host)?.[1];
 
   // A cluster's secret, keys and certificate authority do not apply to DynamoDB itself.
-  const variables = Object.entries(process.env).filter(([name]) => !(awsRegion && name.startsWith("COVEY_")));
+  const variables = Object.entries(options.environment ?? process.env).filter(
+    ([name]) => !(awsRegion && name.startsWith("COVEY_")),
+  );
   const connection = Connection.of(options, Object.fromEntries(variables));
   const { ca, serverName, credentials } = await connection.settings();
   const endpoint = await connection.originOf(address).catch((error: Error) => {
@@ -71,6 +74,8 @@ export async function withSession(
     url,
     clock: context.clock,
     region: options.region ?? awsRegion ?? (await config.region().catch(() => "us-east-1")),
+    // Only the flag selects another region's replica. A default region may have been set for something else.
+    staysLocal: options.region === undefined,
     credentials:
       credentials === undefined || prefersProfile
         ? await awsCredentials(() => config.credentials(), profile, LOOPBACK.test(host))
@@ -103,7 +108,11 @@ export async function describeTable({ api }: Session, name: string): Promise<Tab
 }
 
 /** Returns if the user agrees or has passed --yes. Otherwise throws CommandError. */
-export async function confirmOrStop(session: Session, { yes }: DataOptions, question: string): Promise<void> {
+export async function confirmOrStop(
+  session: Pick<Session, "confirm">,
+  { yes }: DataOptions,
+  question: string,
+): Promise<void> {
   if (!yes && !(await session.confirm(question))) throw new CommandError("canceled; nothing was changed");
 }
 
@@ -115,7 +124,7 @@ export function explain(error: unknown, endpoint: string, side?: Session["side"]
   if (!(error instanceof ApiError)) return error;
   const doubt = error instanceof UncertainWrite ? "; a write may or may not have been applied" : "";
   const exitCode = error.code === "Timeout" ? EXIT_TIMEOUT : EXIT_FAILED;
-  const where = side === undefined ? "" : `the ${side === "from" ? "source" : "target"}: `;
+  const where = side === undefined ? "" : `the ${SIDES[side]}: `;
   return new CommandError(where + escapeControls(describe(error, endpoint, side)) + doubt, exitCode);
 }
 
@@ -130,12 +139,14 @@ function describe(
     return status >= 500
       ? `${endpoint} responded with HTTP ${status}`
       : `${endpoint} is not a DynamoDB endpoint (HTTP ${status}); check the port`;
+  const keys = side === "peer" ? "COVEY_PEER_ACCESS_KEY_ID" : `${flag}profile or AWS_ACCESS_KEY_ID`;
+  const address = side === "peer" ? "--peer-endpoint" : `--${side}`;
   if (/^(UnrecognizedClient|InvalidSignature)/.test(code))
-    return `${code}: ${message}; check ${flag}profile or AWS_ACCESS_KEY_ID, or pass ${flag}cluster-secret-file`;
+    return `${code}: ${message}; check ${keys}, or pass ${flag}cluster-secret-file`;
   if (status === 200) return message;
   if (status !== 0) return `${code}: ${message}`;
   if (NOT_CONNECTED.test(code))
-    return `cannot reach ${endpoint} (${code}); ${side ? `check --${side}` : 'start "covey dev", or pass --endpoint'}`;
+    return `cannot reach ${endpoint} (${code}); ${side ? `check ${address}` : 'start "covey dev", or pass --endpoint'}`;
   if (code === "EPROTO") return `cannot start TLS with ${endpoint}; if the port has none, use http://`;
   if (UNTRUSTED.test(code))
     return `cannot trust ${endpoint} (${message}); pass the output of "covey ca" as ${flag}ca-file`;

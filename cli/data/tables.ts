@@ -4,6 +4,7 @@ import { formatKeySchema, keySchemaOf, parseKeyAttributes } from "../dynamodb/ke
 import {
   addIndexChange,
   addVectorIndexChange,
+  changeReplica,
   createTable,
   deleteTable,
   emptyTable,
@@ -18,7 +19,7 @@ import {
   type Waiting,
 } from "../dynamodb/tables.js";
 import { CommandError } from "../command-context.js";
-import { counted, formatBytes } from "../format.js";
+import { counted, escapeControls, formatBytes } from "../format.js";
 import type { DataOptions } from "./context.js";
 import { printRow, printRows } from "./output.js";
 import { confirmOrStop, describeTable, explain, type Session } from "./session.js";
@@ -34,6 +35,8 @@ export interface TableOptions extends DataOptions {
   readonly addIndex?: readonly string[];
   readonly addVectorIndex?: readonly string[];
   readonly removeIndex?: readonly string[];
+  readonly addReplica?: readonly string[];
+  readonly removeReplica?: readonly string[];
   /** Such as "new-image", or "off". */
   readonly stream?: string;
   /** False with --no-ttl. */
@@ -85,6 +88,10 @@ export async function describe(session: Session, name: string, options: DataOpti
       `vector index ${index.IndexName} (${index.IndexStatus})`,
       formatVectorIndex(index, table.AttributeDefinitions),
     ]),
+    ...(table.Replicas ?? []).map(({ RegionName, ReplicaStatus, ReplicaStatusDescription: problem }) => [
+      `replica in ${RegionName}`,
+      problem === undefined ? ReplicaStatus : `${ReplicaStatus}: ${problem}`,
+    ]),
     ["items (estimate)", table.ItemCount ?? 0],
     ...(table.VectorIndexes ?? []).map((index) => [`items in ${index.IndexName}`, index.ItemCount ?? 0]),
     ["size (estimate)", formatBytes(table.TableSizeBytes ?? 0)],
@@ -97,7 +104,7 @@ export async function describe(session: Session, name: string, options: DataOpti
 
 /** Applies the changes one at a time, as DynamoDB requires. If one fails, the earlier ones stay. */
 export async function update(session: Session, name: string, options: TableOptions): Promise<void> {
-  const { removeIndex = [], stream, ttl, deletionProtection } = options;
+  const { removeIndex = [], addReplica = [], removeReplica = [], stream, ttl, deletionProtection } = options;
   const added = options.addIndex?.map(parseIndex) ?? [];
   const table = await describeTable(session, name);
 
@@ -113,10 +120,11 @@ export async function update(session: Session, name: string, options: TableOptio
       `turned deletion protection ${deletionProtection ? "on" : "off"}`,
       { DeletionProtectionEnabled: deletionProtection },
     ]);
-  if (changes.length === 0 && ttl === undefined)
+  if (changes.length + addReplica.length + removeReplica.length === 0 && ttl === undefined)
     throw new CommandError('nothing to change; "covey table update --help" lists the options');
 
   const losses = removeIndex.map((index) => `remove index "${index}"`);
+  for (const region of removeReplica) losses.push(`delete its replica in ${region}`);
   if (stream === "off") losses.push("end its stream");
   if (ttl) losses.push(`delete items once the time in "${ttl}" has passed`);
   if (losses.length > 0)
@@ -126,14 +134,27 @@ export async function update(session: Session, name: string, options: TableOptio
     await untilActive(session.api, name, waiting(session, options));
     session.note(done);
   }
+  await updateReplicas(session, name, options);
   if (ttl === undefined) return;
   await setTtl(session.api, name, ttl || undefined);
   session.note(ttl ? `items now expire at the time in "${ttl}"` : "items do not expire");
 }
 
+async function updateReplicas(session: Session, name: string, options: TableOptions): Promise<void> {
+  for (const region of options.addReplica ?? []) {
+    await changeReplica(session.api, name, "Create", region, waiting(session, options));
+    session.note(`added a replica in ${region}`);
+  }
+  for (const region of options.removeReplica ?? []) {
+    await changeReplica(session.api, name, "Delete", region, waiting(session, options));
+    session.note(`deleted the replica in ${region}`);
+  }
+}
+
 export async function empty(session: Session, name: string, options: TableOptions): Promise<void> {
   const table = await unprotectedTable(session, name);
-  await confirmOrStop(session, options, `Delete all items of table "${name}"?`);
+  const where = table.Replicas?.length ? ", in all its regions" : "";
+  await confirmOrStop(session, options, `Delete all items of table "${name}"${where}?`);
   let count = 0;
   const onProgress = (deleted: number): void => void (count = deleted);
   try {
@@ -151,9 +172,10 @@ export async function empty(session: Session, name: string, options: TableOption
 
 export async function remove(session: Session, name: string, options: TableOptions): Promise<void> {
   const table = await unprotectedTable(session, name);
-  await confirmOrStop(session, options, `Delete table "${name}" and all its items?`);
+  const where = table.Replicas?.length ? ` in ${table.TableArn!.split(":")[3]}` : "";
+  await confirmOrStop(session, options, `Delete table "${name}" and all its items${where}?`);
   await deleteTable(session.api, table, waiting(session, options));
-  session.note(`deleted table "${name}"`);
+  session.note(`deleted table "${name}"${where}`);
 }
 
 async function unprotectedTable(session: Session, name: string): Promise<TableDescription> {
@@ -165,7 +187,7 @@ async function unprotectedTable(session: Session, name: string): Promise<TableDe
 }
 
 function waiting({ note }: Session, { timeout }: TableOptions): Waiting {
-  return { timeoutMs: timeout, onSlow: (what) => note(`waiting for ${what}`) };
+  return { timeoutMs: timeout, onSlow: (what) => note(`waiting for ${escapeControls(what)}`) };
 }
 
 function parseIndex(text: string): IndexDefinition {

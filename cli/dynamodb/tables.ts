@@ -53,7 +53,7 @@ export interface Waiting {
   /** For each step. */
   readonly timeoutMs: number;
   readonly signal?: AbortSignal | undefined;
-  /** Called once if a step takes more than about two seconds, with words such as `table "chat" to be deleted`. */
+  /** Called if a step takes more than about two seconds or has a problem, with words such as `table "chat" to be deleted`. */
   readonly onSlow?: (what: string) => void;
 }
 
@@ -207,6 +207,31 @@ export async function deleteTable(
   await until(waiting, `table "${TableName}" to be deleted`, async () => {
     const table = await findTable(api, TableName!, waiting.signal);
     return table === undefined || table.TableId !== TableId;
+  });
+}
+
+/** Creates or deletes the replica in another region, and waits until it is active or gone. Also rejects with WaitTimeout. */
+export async function changeReplica(
+  api: DynamoApi,
+  TableName: string,
+  action: "Create" | "Delete",
+  RegionName: string,
+  waiting: Waiting,
+): Promise<void> {
+  await api.call(
+    "UpdateTable",
+    { TableName, ReplicaUpdates: [{ [action]: { RegionName } }] },
+    waiting.signal,
+  );
+  const what = `the replica in ${RegionName} to ${action === "Create" ? "become active" : "be deleted"}`;
+  let shown: string | undefined;
+  await until(waiting, what, async () => {
+    const { Table } = await api.call("DescribeTable", { TableName }, waiting.signal);
+    const replica = Table?.Replicas?.find((one) => one.RegionName === RegionName);
+    const problem = replica?.ReplicaStatusDescription;
+    if (problem !== undefined && problem !== shown) waiting.onSlow?.(`${what}: ${problem}`);
+    shown = problem;
+    return action === "Create" ? replica?.ReplicaStatus === "ACTIVE" : replica === undefined;
   });
 }
 

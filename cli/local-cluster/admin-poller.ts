@@ -2,7 +2,7 @@
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { AdminClient, AdminError } from "../admin/admin-client.js";
 import { Connection } from "../connection.js";
-import { LOCAL_HOST, type NodePlan } from "./plan.js";
+import { urlOf, type NodePlan } from "./plan.js";
 
 const TIMEOUT_MS = 2_000;
 
@@ -16,10 +16,7 @@ export type AdminPoller = <Name extends "readiness" | "topology">(
 export function createAdminPoller(plan: NodePlan): AdminPoller {
   const isSecure = plan.isSecure === true;
   const connection = isSecure ? Connection.of({ clusterSecretFile: plan.secretFile }) : Connection.of({}, {});
-  const client = new AdminClient(
-    `${isSecure ? "https" : "http"}://${LOCAL_HOST}:${plan.adminPort}`,
-    connection,
-  );
+  const client = new AdminClient(urlOf(plan, "adminPort"), connection);
   return async (name) => {
     try {
       const output = await client.call<"readiness" | "topology">(name, undefined, { timeoutMs: TIMEOUT_MS });

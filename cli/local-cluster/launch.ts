@@ -2,17 +2,14 @@
  * Implements `npm start`: checks the flags, directory and ports, starts the nodes, prints their addresses, and stops
  * them on a signal.
  */
-import { variableOf } from "../../node/config/names.js";
 import { EXIT_CANNOT_START, EXIT_FORCED, EXIT_STOPPED } from "../../node/node-process.js";
 import { VERSION } from "../../core/version.js";
 import type { NodeCommand } from "./child.js";
-import { claimDirectory, createBucketsFolder, sizeOfDirectory } from "./directory.js";
-import { requireFreePorts } from "./free-ports.js";
 import { untilGrown } from "./growth.js";
 import { LocalCluster, type LauncherOutput } from "./local-cluster.js";
 import type { LocalClusterOptions } from "./options.js";
-import { LOCAL_HOST, planNodes, type NodePlan } from "./plan.js";
-import { prepareSecurity } from "./security.js";
+import { LOCAL_HOST, urlOf, type NodePlan } from "./plan.js";
+import { linkAll, prepareRegions, type LocalRegion } from "./regions.js";
 
 /** Signals within this interval count as one, because a single Ctrl-C may arrive from both the terminal and `npm`. */
 const SAME_SIGNAL_MS = 500;
@@ -31,21 +28,9 @@ export async function launch(
   command: NodeCommand,
   host: LauncherHost,
 ): Promise<number> {
-  // Run all checks before writing anything.
-  const size = sizeOfDirectory(options.data, options.nodes);
-  const placed = planNodes(options, size.nodes, size.initialMembers);
-  await requireFreePorts(placed);
-  claimDirectory(options.data, size);
-  const { secretFile, lines } = await prepareSecurity(options);
-  const objectStore = process.env[variableOf("objectStore")] ? undefined : createBucketsFolder(options.data);
-  const plans = placed.map((plan) => ({ ...plan, secretFile, objectStore, isSecure: options.secure }));
-  const origin = `${options.secure === true ? "https" : "http"}://${LOCAL_HOST}`;
-  const isNew = (_plan: NodePlan, i: number): boolean => size.nodesBefore > 0 && i >= size.nodesBefore;
-  const newcomers = plans.filter(isNew).map(({ name }) => name);
-  if (newcomers.length > 0)
-    host.line(`growing from ${size.nodesBefore} to ${size.nodes} nodes: ${newcomers.join(", ")} will join`);
-
-  const cluster = new LocalCluster(command, plans, host);
+  const regions = await prepareRegions(options, host);
+  const clusters = regions.map(({ plans, output }) => new LocalCluster(command, plans, output));
+  const stop = () => Promise.all(clusters.map((cluster) => cluster.stop()));
   /** Resolves to the exit code once the nodes have stopped. Set when the first stop signal arrives. */
   let exitCode: Promise<number> | undefined;
   let askedAtMs = 0;
@@ -54,61 +39,71 @@ export async function launch(
     if (!exitCode) {
       askedAtMs = nowMs;
       host.line("stopping all nodes");
-      exitCode = cluster.stop().then(() => EXIT_STOPPED);
+      exitCode = stop().then(() => EXIT_STOPPED);
     } else if (nowMs - askedAtMs > SAME_SIGNAL_MS) {
-      cluster.kill();
+      for (const cluster of clusters) cluster.kill();
       exitCode = exitCode.then(() => EXIT_FORCED);
     }
   });
 
   try {
-    await cluster.start(options);
+    await Promise.all(clusters.map((cluster) => cluster.start(options)));
+    await linkAll(regions, host);
+    if (options.sample === true) host.line(await loadSamples(regions));
   } catch (error) {
-    if (exitCode) return exitCode;
-    throw error;
+    await stop();
+    if (!exitCode) throw error;
   }
-  if (options.sample === true) {
-    const { sampleNewNode } = await import("../data/sample.js");
-    host.line(
-      await sampleNewNode(
-        `${origin}:${plans[0]!.httpPort}`,
-        options.secure === true ? secretFile : undefined,
-      ),
-    );
-  }
-  for (const line of [...addressTable(plans, origin), ...lines]) host.line(line);
-  const signIn =
-    options.secure === true
-      ? "; for a link that signs you in, export the variables above and run `covey console`"
-      : "";
-  host.line(`the console is at ${origin}:${plans[0]!.adminPort}/${signIn}`);
-  host.line(`to get the \`covey\` command, run here: npm pack && npm install -g ./covey-${VERSION}.tgz`);
-  const credentials = options.secure === true ? "the credentials above" : "any credentials";
-  host.line(
-    `covey ready: point an AWS SDK at ${origin}:${plans[0]!.httpPort} (any region, ${credentials}); Ctrl-C stops all nodes`,
-  );
+  if (exitCode) return exitCode;
+  printAddresses(regions, host);
 
   const watch = new AbortController();
-  if (newcomers.length > 0) {
-    host.line(
-      `${newcomers.join(", ")} joined; partitions are moving to them, see ${origin}:${plans[0]!.adminPort}/topology for progress`,
+  for (const { newcomers, plans, output } of regions.filter((region) => region.newcomers !== "")) {
+    output.line(
+      `${newcomers} joined; partitions are moving to them, see ${urlOf(plans[0]!, "adminPort")}/topology for progress`,
     );
-    void untilGrown(plans, watch.signal).then((line) => line !== "" && host.line(line));
+    void untilGrown(plans, watch.signal).then((line) => line !== "" && output.line(line));
   }
-  await cluster.ended();
+  await Promise.all(clusters.map((cluster) => cluster.ended()));
   watch.abort();
-  await cluster.stop();
+  await stop();
   return exitCode ?? EXIT_CANNOT_START;
 }
 
-function addressTable(plans: readonly NodePlan[], origin: string): string[] {
+async function loadSamples(regions: readonly LocalRegion[]): Promise<string> {
+  const { sampleNewNode } = await import("../data/sample.js");
+  const first = regions[0]!.plans[0]!;
+  const others = regions.slice(1).map(({ plans }) => plans[0]!.region!);
+  return await sampleNewNode(urlOf(first, "httpPort"), first.isSecure ? first.secretFile : undefined, others);
+}
+
+function printAddresses(regions: readonly LocalRegion[], host: LauncherOutput): void {
+  const firsts = regions.map(({ plans }) => plans[0]!);
+  const { isSecure, region } = firsts[0]!;
+  const signIn = isSecure
+    ? "; for a link that signs you in, export the variables above and run `covey console`"
+    : "";
+  for (const { plans, lines } of regions) {
+    if (region !== undefined) host.line(`region ${plans[0]!.region}:`);
+    for (const line of [...addressTable(plans), ...lines]) host.line(line);
+    host.line(`the console is at ${urlOf(plans[0]!, "adminPort")}/${signIn}`);
+  }
+  host.line(`to get the \`covey\` command, run here: npm pack && npm install -g ./covey-${VERSION}.tgz`);
+  const credentials = isSecure ? "the credentials above" : "any credentials";
+  const endpoints = firsts.map(
+    (plan) => `${urlOf(plan, "httpPort")} (${plan.region ?? "any region"}, ${credentials})`,
+  );
+  host.line(`covey ready: point an AWS SDK at ${endpoints.join(" or ")}; Ctrl-C stops all nodes`);
+}
+
+function addressTable(plans: readonly NodePlan[]): string[] {
   const rows = [
     ["node", "DynamoDB", "gRPC", "admin", "gossip", "log"],
     ...plans.map((plan) => [
       plan.name,
-      `${origin}:${plan.httpPort}`,
+      urlOf(plan, "httpPort"),
       `${LOCAL_HOST}:${plan.grpcPort}`,
-      `${origin}:${plan.adminPort}`,
+      urlOf(plan, "adminPort"),
       `${LOCAL_HOST}:${plan.gossipPort}`,
       plan.logFile,
     ]),

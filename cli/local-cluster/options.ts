@@ -1,9 +1,12 @@
 /** The flags of the local cluster launcher. */
 import { Command, InvalidArgumentError } from "commander";
+import { REGION_PATTERN } from "../../core/ids.js";
 
 export interface LocalClusterOptions {
   /** Number of nodes. Defaults to the size recorded in the data directory, or to `DEFAULT_NODES` for a new cluster. */
   readonly nodes: number | undefined;
+  /** The regions to run, each as a cluster. Defaults to those recorded in the data directory. */
+  readonly regions?: readonly string[];
   readonly data: string;
   /** Ports of the first node. Each subsequent node uses the next higher port. */
   readonly httpPort: number;
@@ -21,6 +24,8 @@ export interface LocalClusterOptions {
 
 export const DEFAULT_NODES = 3;
 const NODES_MAX = 32;
+/** As many as a global table can have. */
+const REGIONS_MAX = 5;
 
 /** Creates the launcher's command line, which calls `run` with the validated options. */
 export function createLauncherProgram(run: (options: LocalClusterOptions) => Promise<void>): Command {
@@ -33,6 +38,11 @@ export function createLauncherProgram(run: (options: LocalClusterOptions) => Pro
       "--nodes <number>",
       `number of nodes (default: as before, or ${DEFAULT_NODES} in a new data directory); additional nodes join the cluster`,
       wholeNumber(1, NODES_MAX),
+    )
+    .option(
+      "--regions <name,...>",
+      "run a linked cluster for each region (default: as before); each further region's ports are 10 higher",
+      parseRegions,
     )
     .option("--data <directory>", "directory for the data and logs of all nodes", ".covey")
     .option("--http-port <number>", "DynamoDB port of the first node", port, 8000)
@@ -61,6 +71,15 @@ export function createLauncherProgram(run: (options: LocalClusterOptions) => Pro
     .action((options: Omit<LocalClusterOptions, "nodes"> & { nodes?: number }) =>
       run({ ...options, nodes: options.nodes }),
     );
+}
+
+function parseRegions(text: string): string[] {
+  const names = text.split(",");
+  const isValid = names.every((name, i) => REGION_PATTERN.test(name) && names.indexOf(name) === i);
+  if (isValid && names.length <= REGIONS_MAX) return names;
+  throw new InvalidArgumentError(
+    `It must be up to ${REGIONS_MAX} different names, such as us-east-1,eu-west-1.`,
+  );
 }
 
 function wholeNumber(min: number, max: number): (text: string) => number {

@@ -7,6 +7,8 @@ export const LOCAL_HOST = "127.0.0.1";
 
 export interface NodePlan {
   readonly name: string;
+  /** Set only with `--regions`. */
+  readonly region?: string | undefined;
   readonly dataDirectory: string;
   readonly logFile: string;
   readonly httpPort: number;
@@ -61,6 +63,10 @@ export function planNodes(options: Placement, nodes: number, initialMembers: num
   return plans;
 }
 
+export function urlOf(plan: NodePlan, port: "httpPort" | "adminPort"): string {
+  return `${plan.isSecure === true ? "https" : "http"}://${LOCAL_HOST}:${plan[port]}`;
+}
+
 /** Returns the `covey start` arguments for one node. */
 export function startArguments(plan: NodePlan, plans: readonly NodePlan[]): string[] {
   return [
@@ -70,6 +76,7 @@ export function startArguments(plan: NodePlan, plans: readonly NodePlan[]): stri
     ...["--expect", String(plan.expect)],
     ...["--seeds", plans.map(({ gossipPort }) => `${LOCAL_HOST}:${gossipPort}`).join(",")],
     ...PORTS.flatMap(({ key, flag }) => [flag, String(plan[key])]),
+    ...(plan.region === undefined ? [] : ["--region", plan.region]),
     ...(plan.secretFile === undefined ? [] : ["--cluster-secret-file", plan.secretFile]),
     ...(plan.isSecure === true ? ["--tls", "true", "--auth", "verify"] : []),
     ...(plan.objectStore === undefined ? [] : ["--object-store", plan.objectStore]),
@@ -77,11 +84,12 @@ export function startArguments(plan: NodePlan, plans: readonly NodePlan[]): stri
   ];
 }
 
-function requireDistinctPorts(plans: readonly NodePlan[]): void {
+/** Throws StartError. */
+export function requireDistinctPorts(plans: readonly NodePlan[]): void {
   const users = new Map<number, string>();
   for (const plan of plans) {
     for (const { key, flag, purpose } of PORTS) {
-      const user = `${purpose} of ${plan.name}`;
+      const user = `${purpose} of ${plan.name}${plan.region === undefined ? "" : ` in ${plan.region}`}`;
       const port = plan[key];
       if (port > 65_535) {
         throw new StartError(

@@ -19,9 +19,12 @@ export interface LocalSecurity {
  * Creates a cluster secret, unless one already exists or is configured in the environment. Rejects with StartError if
  * the secret is unusable.
  */
-export async function prepareSecurity({ data, secure }: LocalClusterOptions): Promise<LocalSecurity> {
+export async function prepareSecurity(
+  { data, secure }: LocalClusterOptions,
+  environment: NodeJS.ProcessEnv,
+): Promise<LocalSecurity> {
   const lines: string[] = [];
-  let source = secretSourceOf({}, process.env);
+  let source = secretSourceOf({}, environment);
   if ((source.clusterSecretFile ?? source.clusterSecretCommand) === undefined) {
     const clusterSecretFile = resolve(data, SECRET_FILE_NAME);
     await ensureSecretFile(clusterSecretFile);

@@ -40,6 +40,7 @@ export function sections(): Section[] {
       ["docs/autoscaling.md", "The controller and autoscaling"],
       ["docs/backup.md", "Backup and restore"],
       "docs/backup-store.md",
+      "docs/global-tables.md",
       ["docs/upgrades.md", "Upgrades"],
       ["docs/operations.md", "Operations"],
       ["docs/sizing.md", "Sizing"],

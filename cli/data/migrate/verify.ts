@@ -24,16 +24,29 @@ const NAMED_DIFFERENCES_MAX = 100;
 /** Digests of items, by `keyIdentity`. An item that does not exist has none. */
 type Digests = Map<string, string | undefined>;
 
+/** What one recheck has read in the source and in the target. */
+type Round = Readonly<Record<"expected" | "found", Digests>>;
+
+interface Compared extends Omit<Run, "settings"> {
+  readonly settings: Pick<Run["settings"], "timeout">;
+  /** Set for two regions of a global table. Both take writes, so an item that keeps changing gets no verdict. */
+  readonly targetRegion?: string;
+}
+
+type CatchingUp = Pick<Changes, "catchUp">;
+
 /** Rejects with FinalError if the tables differ. Without `changes`, nothing updates the target meanwhile. */
 export async function verify(
-  run: Run,
+  run: Compared,
   source: TableDescription,
-  changes: Changes | undefined,
+  changes: CatchingUp | undefined,
 ): Promise<void> {
   run.job.begin("comparing the tables");
   const comparison = new Comparison(run, source, changes);
   const items = await comparison.run();
   const summary = `compared ${counted(items, "item")} ${run.job.timing(items)}`;
+  if (comparison.changing > 0)
+    run.job.note(`left out ${counted(comparison.changing, "item")} that kept changing`);
   if (comparison.differences > 0)
     throw new FinalError(`${summary}: ${counted(comparison.differences, "difference")}`);
   run.job.note(`${summary}: no difference`);
@@ -41,16 +54,17 @@ export async function verify(
 
 class Comparison {
   differences = 0;
-  readonly #run: Run;
+  changing = 0;
+  readonly #run: Compared;
   readonly #schema: KeySchema;
   readonly #estimate: number | undefined;
-  readonly #changes: Changes | undefined;
+  readonly #changes: CatchingUp | undefined;
   /** Keys, by `keyIdentity`. */
   readonly #suspects = new Map<string, Item>();
   #recheckedAtMs = performance.now();
   #scanned = 0;
 
-  constructor(run: Run, source: TableDescription, changes: Changes | undefined) {
+  constructor(run: Compared, source: TableDescription, changes: CatchingUp | undefined) {
     this.#run = run;
     this.#schema = keySchemaOf(source);
     this.#estimate = source.ItemCount;
@@ -101,28 +115,37 @@ class Comparison {
    */
   async #recheck(): Promise<void> {
     const { source, target, job } = this.#run;
-    let [expected, found]: Digests[] = [];
+    const rounds: Round[] = [];
     for (const pauseMs of RECHECK_PAUSES_MS) {
       await sleep(pauseMs, job.signal);
-      const digests = (expected = await this.#read(source, [...this.#suspects.values()]));
+      const expected = await this.#read(source, [...this.#suspects.values()]);
       const observer: Observer = (key, item) =>
-        this.#suspects.has(key) && digests.set(key, item && digestOf(item));
+        this.#suspects.has(key) && expected.set(key, item && digestOf(item));
       await this.#changes?.catchUp({ observer, isQuiet: true });
-      found = await this.#read(target, [...this.#suspects.values()]);
+      const found = await this.#read(target, [...this.#suspects.values()]);
+      rounds.push({ expected, found });
       for (const key of this.#suspects.keys())
         if (expected.get(key) === found.get(key)) this.#suspects.delete(key);
       if (this.#suspects.size === 0) break;
     }
-    for (const [key, item] of this.#suspects) {
-      const problem = !found!.get(key)
-        ? "missing in the target"
-        : expected!.get(key)
-          ? "different"
-          : "only in the target";
-      if (++this.differences <= NAMED_DIFFERENCES_MAX) job.note(`${problem}: ${toJson(rowOf(item, false))}`);
-    }
+    for (const [key, item] of this.#suspects) this.#report(key, item, rounds);
     this.#suspects.clear();
     this.#recheckedAtMs = performance.now();
+  }
+
+  #report(key: string, item: Item, rounds: readonly Round[]): void {
+    const { job, targetRegion } = this.#run;
+    const [expected, found] = [rounds.at(-1)!.expected.get(key), rounds.at(-1)!.found.get(key)];
+    if (
+      targetRegion &&
+      rounds.some((round) => round.expected.get(key) !== expected || round.found.get(key) !== found)
+    ) {
+      this.changing++;
+      return;
+    }
+    const target = targetRegion ?? "the target";
+    const problem = !found ? `missing in ${target}` : expected ? "different" : `only in ${target}`;
+    if (++this.differences <= NAMED_DIFFERENCES_MAX) job.note(`${problem}: ${toJson(rowOf(item, false))}`);
   }
 
   /** Looks up the keys of `items`, with strongly consistent reads. */

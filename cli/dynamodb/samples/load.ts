@@ -5,7 +5,7 @@ import { createTableInput, listTables, setTtl, tagsOf, untilActive } from "../ta
 import { SAMPLES, type Sample, type SampleName } from "./data.js";
 
 /** Marks a table as a sample. A table without this tag is never written to. */
-const SAMPLE_TAG = { Key: "covey-sample", Value: "true" };
+export const SAMPLE_TAG = { Key: "covey-sample", Value: "true" };
 const WRITES_IN_FLIGHT = 4;
 /** The limit of BatchGetItem. */
 const KEYS_PER_REQUEST = 100;

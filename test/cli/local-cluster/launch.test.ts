@@ -313,3 +313,19 @@ describe("the checks before a local cluster starts", () => {
     );
   });
 });
+
+it("--regions is refused if it would rename an existing cluster, or if the regions' ports would overlap", async () => {
+  const opts = await options();
+  const { host, exitCode } = run(opts);
+  await host.shown(/^covey ready/);
+  host.pressCtrlC();
+  await exitCode;
+  await expect(run({ ...opts, regions: ["eu-west-1"] }).exitCode).rejects.toThrow(
+    "name its region, us-east-1, first",
+  );
+  const regions = ["us-east-1", "eu-west-1"];
+  await expect(run({ ...opts, regions, nodes: 11 }).exitCode).rejects.toThrow("at most 10 nodes");
+  await expect(run({ ...opts, regions, grpcPort: opts.httpPort + 10 }).exitCode).rejects.toThrow(
+    "node-1 in eu-west-1 would both need",
+  );
+});

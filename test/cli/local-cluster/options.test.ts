@@ -55,6 +55,8 @@ describe("the flags of the local cluster", () => {
     [["--http-port", "70000"], /a whole number from 1 to 65535/],
     [["--http-port", "0x10"], /argument '0x10' is invalid/],
     [["--htpp-port", "1"], /unknown option '--htpp-port' \(Did you mean --http-port\?\)/],
+    [["--regions", "us,us"], /up to 5 different names/],
+    [["--regions", "us,../eu"], /up to 5 different names/],
     [["extra"], /too many arguments/],
   ])(
     "are refused with a one-line error if they are unknown or have an invalid value: %j",

@@ -1,0 +1,125 @@
+/** Links two clusters, or replaces their links' keys, URLs and authorities while they are in use (G18). */
+import { wildcardMatcher } from "../../access/policies/wildcard.js";
+import { AdminClient } from "../admin/admin-client.js";
+import { CommandError } from "../command-context.js";
+import { Connection } from "../connection.js";
+import { sleep } from "../dynamodb/sleep.js";
+import { formatDuration } from "../format.js";
+import { IamClient } from "../identities/iam-client.js";
+import { LinkUser, type Grant } from "./link-user.js";
+import { blamePeer, type ClusterOptions } from "./options.js";
+
+/** How long an old key stays valid for the requests that are on their way. */
+const OLD_KEY_MS = 1_000;
+
+type Cluster = Awaited<ReturnType<typeof openCluster>>;
+
+/** Reads a cluster's region, links and global tables. Rejects with CommandError. */
+export async function openCluster(options: ClusterOptions) {
+  const connection = Connection.of(options, options.environment);
+  const admin = new AdminClient(options.admin, connection);
+  const state = await admin.call("regions");
+  const { verifiesSignatures } = await admin.call("authentication");
+  const iam = new IamClient(options.endpoint, connection);
+  return {
+    ...state,
+    options,
+    connection,
+    admin,
+    linkTo: (region: string) => state.links.find((link) => link.region === region),
+    /** A cluster that verifies no signatures needs no user. */
+    userFor: (region: string) => (verifiesSignatures ? new LinkUser(iam, region) : undefined),
+  };
+}
+
+/** Resolves to the lines to print. Rejects with CommandError, and is then safe to repeat. */
+export async function linkClusters(
+  own: ClusterOptions,
+  peer: ClusterOptions,
+  grant: Grant,
+): Promise<string[]> {
+  const [one, other] = await Promise.all([openCluster(own), openCluster(peer).catch(blamePeer)]);
+  const directions = [
+    { from: one, to: other, address: await addressOf(other) },
+    { from: other, to: one, address: await addressOf(one) },
+  ];
+  for (const { from, to } of directions) checkPair(from, to, grant);
+  // A mistake must not replace a link that works. A first link cannot be checked before the link back exists.
+  const checksFirst = directions.every(({ from, to }) => from.linkTo(to.region) !== undefined);
+  const keys = new Map<LinkUser, string>();
+  for (const { from, to, address } of directions) {
+    const { region, accountId, clusterId } = to;
+    const user = to.userFor(from.region);
+    await user?.allow(to, grant);
+    // A user has at most two keys, and an attempt that failed has left one.
+    await user?.deleteKeysExcept(from.linkTo(region)?.accessKeyId);
+    const credentials = await user?.createKey();
+    const link = { region, accountId, clusterId, ...address, credentials, checksFirst };
+    await explained(from, to, from.admin.call("linkRegion", link));
+    if (user) keys.set(user, credentials!.accessKeyId);
+  }
+  const lines: string[] = [];
+  for (const { from, to, address } of directions) {
+    const { roundTripMs } = await explained(from, to, from.admin.call("checkLink", { region: to.region }));
+    lines.push(
+      `${from.region} reaches ${to.region} at ${address.urls.join(", ")} in ${formatDuration(roundTripMs)}`,
+    );
+    if (!to.userFor(from.region))
+      lines.push(`${to.region} verifies no signatures, so nothing limits what the link can do there`);
+  }
+  if (checksFirst && keys.size > 0) await sleep(OLD_KEY_MS, undefined);
+  for (const [user, id] of keys) await user.deleteKeysExcept(id);
+  const scope = `the tables ${grant.tables.join(", ")}, ${grant.manage ? "with" : "without"} --manage`;
+  return [...lines, `linked ${one.region} and ${other.region} for ${scope}`];
+}
+
+/** Throws CommandError for the mistakes that must be found before a user's keys or policy change. */
+function checkPair(from: Cluster, to: Cluster, { tables }: Grant): void {
+  if (from.clusterId === to.clusterId)
+    throw new CommandError("--admin and --peer-admin belong to the same cluster");
+  if (from.region === to.region)
+    throw new CommandError(
+      `both clusters are named ${to.region}: create one of them with another value of the setting "region"`,
+    );
+  if (from.accountId !== to.accountId)
+    throw new CommandError(
+      `linked clusters need the same account id, but these have ${from.accountId} and ${to.accountId}`,
+    );
+  if ((from.linkTo(to.region)?.clusterId ?? to.clusterId) !== to.clusterId)
+    throw new CommandError(
+      `${from.region} is linked to another cluster named ${to.region}: first run "covey region unlink ${to.region}" in ${from.region}`,
+    );
+  const matchers = tables.map((text) => wildcardMatcher([{ text, isLiteral: false }]));
+  const omitted = from.tables
+    .filter(({ replicas }) => replicas.some(({ region }) => region === to.region))
+    .map(({ name }) => name)
+    .filter((name) => !matchers.some((matches) => matches(name)));
+  if (omitted.length > 0)
+    throw new CommandError(
+      `--tables must include the tables that these regions replicate: add ${omitted.join(",")}`,
+    );
+}
+
+/** Returns how other regions reach the cluster. By default, they do it as this command does. */
+async function addressOf({ options: { endpoint, url, urlCa, serverName }, connection }: Cluster) {
+  const unreachable = (error: Error): never => {
+    throw new CommandError(`cannot reach ${endpoint}: ${error.message}`);
+  };
+  const trusting =
+    urlCa === undefined ? connection : Connection.of(urlCa === "system" ? {} : { caFile: urlCa }, {});
+  const trust = await trusting.settings();
+  return {
+    urls: url ? [...url] : [await connection.originOf(endpoint).catch(unreachable)],
+    authorities: trust.ca,
+    serverName: serverName ?? trust.serverName,
+  };
+}
+
+function explained<T>(from: Cluster, to: Cluster, call: Promise<T>): Promise<T> {
+  return call.catch((error: unknown) => {
+    if (!(error instanceof CommandError)) throw error;
+    throw new CommandError(
+      `cannot link ${from.region} to ${to.region}: ${error.message}; correct this, and repeat the command`,
+    );
+  });
+}

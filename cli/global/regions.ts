@@ -1,0 +1,50 @@
+/** `covey region`. The functions reject with CommandError. */
+import { AdminClient, AdminError } from "../admin/admin-client.js";
+import { CommandError } from "../command-context.js";
+import { Connection } from "../connection.js";
+import { confirmOrStop } from "../data/session.js";
+import { escapeLines, formatDuration, table } from "../format.js";
+import { jsonOf, type InspectOptions } from "../inspect/options.js";
+import type { Grant } from "./link-user.js";
+import { linkClusters, openCluster } from "./link.js";
+import { peerOf, type ClusterOptions, type GlobalContext, type PairOptions } from "./options.js";
+
+export async function link({ print }: GlobalContext, options: PairOptions & Grant): Promise<void> {
+  for (const line of await linkClusters(options, peerOf(options), options)) print(escapeLines(`${line}\n`));
+}
+
+export async function list({ print }: GlobalContext, options: InspectOptions): Promise<void> {
+  const admin = new AdminClient(options.admin, Connection.of(options));
+  const check = (region: string) =>
+    admin.call("checkLink", { region }).catch((error: unknown) => {
+      if (!(error instanceof AdminError)) throw error;
+      return { problem: error.message };
+    });
+  const { region, links: stored } = await admin.call("regions");
+  const links = await Promise.all(stored.map(async (one) => ({ ...one, ...(await check(one.region)) })));
+  if (options.output === "json") return print(jsonOf({ region, links }));
+  if (links.length === 0) return print(`${region} has no links; see "covey region link --help"\n`);
+  const rows = links.map((one) => [
+    one.region,
+    one.urls.join(),
+    one.accessKeyId ?? "none",
+    "problem" in one ? one.problem : `works (${formatDuration(one.roundTripMs)})`,
+  ]);
+  print(
+    escapeLines(`this cluster is ${region}\n${table([["REGION", "URLS", "ACCESS KEY", "LINK"], ...rows])}`),
+  );
+}
+
+/** Does not call the other cluster, which may be lost. */
+export async function unlink(context: GlobalContext, region: string, options: ClusterOptions): Promise<void> {
+  const cluster = await openCluster(options);
+  await confirmOrStop(context, options, `In ${cluster.region}, delete the link to ${region} and its user?`);
+  // This comes first, because it is refused while a table uses the link.
+  await cluster.admin.call("unlinkRegion", { region });
+  const user = cluster.userFor(region);
+  if (await user?.delete()) context.print(`deleted the user ${user!.name}\n`);
+  else if (!cluster.linkTo(region)) throw new CommandError(`${cluster.region} has no link to ${region}`);
+  context.print(
+    `unlinked ${region}; if that cluster still exists, run "covey region unlink ${cluster.region}" there\n`,
+  );
+}

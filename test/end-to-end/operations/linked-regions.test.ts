@@ -1,0 +1,126 @@
+/** Goal: two secured clusters with different secrets can be linked, linked again while in use, and unlinked. The tests run in order. */
+import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import { openCluster } from "../../../cli/global/link.js";
+import { launch } from "../../../cli/local-cluster/launch.js";
+import { OPERATIONS } from "../../../database/operations/index.js";
+import { blocksOf } from "../../support/code-blocks.js";
+import { freePlacement } from "../../support/free-placement.js";
+import { MAIN } from "../../support/local-nodes.js";
+import { Shell } from "../support/shell.js";
+import { WAIT_MS } from "../support/waiting.js";
+
+const SAMPLES = "c*,leaderboard,sessions";
+const shell = new Shell("");
+const printed: string[] = [];
+let us: ReturnType<typeof regionAt>;
+let eu: typeof us;
+let stop: () => void;
+let exitCode: Promise<number>;
+
+function regionAt(httpPort: number, adminPort: number, folder: string) {
+  const options = {
+    admin: `127.0.0.1:${adminPort}`,
+    endpoint: `127.0.0.1:${httpPort}`,
+    clusterSecretFile: shell.path(`${folder}/cluster-secret`),
+  };
+  const covey = `COVEY_HTTP_PORT=${httpPort} COVEY_ADMIN_PORT=${adminPort} COVEY_CLUSTER_SECRET_FILE=${options.clusterSecretFile} covey`;
+  return { ...options, covey, open: () => openCluster(options) };
+}
+
+/** Returns the guide's command, for these clusters. */
+function linkCommand(tables = SAMPLES): string {
+  let { text } = blocksOf("docs/global-tables.md").find(({ options }) => options.by !== undefined)!;
+  for (const [name, { admin, endpoint, clusterSecretFile }] of Object.entries({ us, eu }))
+    text = text
+      .replace(`${name}.example.com:8080`, admin)
+      .replace(`${name}.example.com:8000`, endpoint)
+      .replace(`${name}.secret`, clusterSecretFile);
+  return text.replace("app-*", tables).trim();
+}
+
+async function refusalOf(line: string): Promise<string> {
+  const { status, stderr } = await shell.run(line);
+  expect(status, stderr).toBe(1);
+  return stderr;
+}
+
+beforeAll(async () => {
+  vi.stubEnv("COVEY_PARTITIONS", "8");
+  const placement = await freePlacement(shell.path("data"), 11);
+  us = regionAt(placement.httpPort, placement.adminPort, "data");
+  eu = regionAt(placement.httpPort + 10, placement.adminPort + 10, "data/region-eu-west-1");
+  const flags = { regions: ["us-east-1", "eu-west-1"], nodes: 1, secure: true, sample: true, verbose: false };
+  await new Promise<unknown>((resolve, reject) => {
+    exitCode = launch({ ...placement, ...flags, readyTimeoutMs: WAIT_MS }, [process.execPath, MAIN], {
+      line: (text) => (text.startsWith("covey ready") ? resolve(text) : printed.push(text)),
+      onStopSignal: (callback) => (stop = callback),
+    });
+    exitCode.catch(reject);
+  });
+});
+
+afterAll(async () => {
+  vi.unstubAllEnvs();
+  stop();
+  await exitCode.finally(() => shell.remove());
+});
+
+it("npm start links secured regions with different secrets, and replicates the samples", async () => {
+  expect(printed.filter((line) => line.includes("warning"))).toEqual([]);
+  expect(shell.read("data/cluster-secret")).not.toBe(shell.read("data/region-eu-west-1/cluster-secret"));
+  const verify = `global verify chat --peer-admin ${eu.admin} --peer-endpoint ${eu.endpoint} --peer-cluster-secret-file ${eu.clusterSecretFile}`;
+  expect(await shell.ok(`${us.covey} ${verify} 2>&1`)).toMatch(/compared [1-9].*no difference/);
+});
+
+it("a default region does not select another region's replica, but --region does (G19)", async () => {
+  const describe = `AWS_REGION=us-east-1 ${eu.covey} table describe chat`;
+  expect(await shell.ok(describe)).toContain('"TableArn":"arn:aws:dynamodb:eu-west-1');
+  expect(await shell.ok(`${describe} --region us-east-1`)).toContain(
+    '"TableArn":"arn:aws:dynamodb:us-east-1',
+  );
+});
+
+it("a wrong URL, authority, secret or list of tables leaves the link as it was", async () => {
+  const { links, admin } = await us.open();
+  expect(await refusalOf(`${linkCommand()} --peer-url https://127.0.0.1:1`)).toContain("cannot connect");
+  expect(await refusalOf(`${linkCommand()} --peer-url-ca data/ca.pem`)).toContain("certificate");
+  expect(await refusalOf(linkCommand().replace("/region-eu-west-1", ""))).toContain("the other cluster: ");
+  expect(await refusalOf(linkCommand("c*,sessions"))).toContain("add leaderboard");
+  expect((await us.open()).links).toEqual(links);
+  await admin.call("checkLink", { region: "eu-west-1" });
+});
+
+it("linking again replaces the key, and no call over the link fails meanwhile", async () => {
+  const { links, admin } = await us.open();
+  const link = { isRunning: true };
+  const linked = shell.ok(linkCommand()).finally(() => (link.isRunning = false));
+  while (link.isRunning) await admin.call("checkLink", { region: "eu-west-1" });
+  await linked;
+  const { accessKeyId } = (await us.open()).links[0]!;
+  expect(accessKeyId).not.toBe(links[0]!.accessKeyId);
+  const user = await shell.ok(`${eu.covey} user show covey-region-us-east-1`);
+  expect(user.match(/(?<=access key )\w+/g)).toEqual([accessKeyId]);
+  for (const { name, isForwarded } of OPERATIONS)
+    if (isForwarded) expect(user).toContain(`"dynamodb:${name}"`);
+});
+
+it("a link allows only its tables, and deletes no replica without --manage", async () => {
+  await shell.ok(`${linkCommand().replace("--manage", "")} && ${us.covey} table create private --key id:S`);
+  for (const change of ["private --add-replica", "chat --remove-replica"])
+    expect(await refusalOf(`${us.covey} table update ${change} eu-west-1 --yes`)).toContain(
+      "eu-west-1 refuses the link",
+    );
+  await shell.ok(
+    `${us.covey} put chat '{"chat_id": "new", "message_id": 1}' && ${us.covey} global wait chat && ${eu.covey} get chat new 1`,
+  );
+});
+
+it("unlink is refused while a table uses the link, and afterwards deletes the user", async () => {
+  const unlink = `${us.covey} region unlink eu-west-1 --yes`;
+  expect(await refusalOf(unlink)).toContain("still has a replica");
+  expect(await refusalOf(`${us.covey} global remove chat eu-west-1`)).toContain("use --yes");
+  const { admin, tables } = await us.open();
+  for (const { name } of tables) await admin.call("globalRemove", { table: name, region: "eu-west-1" });
+  expect(await shell.ok(unlink)).toContain("deleted the user covey-region-eu-west-1");
+  expect(await shell.ok(`${eu.covey} region list`)).toContain("us-east-1 refuses the link");
+});
