@@ -15,12 +15,9 @@ const UNSUPPORTED_OPERATIONS: ReadonlySet<string> = new Set([
   "CancelBulkOperation",
   "DescribeBulkOperation",
   "StartBulkPutItems",
-  "CreateGlobalTable",
   "DisableKinesisStreamingDestination",
   "EnableKinesisStreamingDestination",
   "UpdateContributorInsights",
-  "UpdateGlobalTable",
-  "UpdateGlobalTableSettings",
   "UpdateKinesisStreamingDestination",
   "UpdateTableReplicaAutoScaling",
 ]);

@@ -1,8 +1,8 @@
 /**
- * Operations that only describe a feature that Covey lacks. They respond as DynamoDB does if the feature is not in use,
- * so that tools which read every setting of a table keep working.
+ * Operations of features that Covey lacks, including version 2017.11.29 of global tables. They respond as DynamoDB does if
+ * the feature is not in use, so that tools which read every setting of a table keep working.
  */
-import { CoveyError } from "../../../core/errors.js";
+import { CoveyError, validationError } from "../../../core/errors.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import { INDEX_NAME, NAME_PATTERN, TABLE_NAME, TEXT } from "../../validation/members.js";
 import { structure, type Shape } from "../../validation/shape.js";
@@ -60,8 +60,15 @@ export const ABSENT_FEATURE_OPERATIONS: readonly Operation[] = [
       throw new CoveyError("ResourceNotFoundException", noGlobalTable(TableName));
     },
   ),
-  describingGlobalTable("DescribeGlobalTable", "Global table not found: "),
-  describingGlobalTable("DescribeGlobalTableSettings", ""),
+  onLegacyGlobalTable("CreateGlobalTable", (name) =>
+    validationError(
+      `Version 2017.11.29 of global tables is not available: add replicas to ${name} with UpdateTable's ReplicaUpdates`,
+    ),
+  ),
+  onLegacyGlobalTable("DescribeGlobalTable", notFound("Global table not found: ")),
+  onLegacyGlobalTable("DescribeGlobalTableSettings", notFound("")),
+  onLegacyGlobalTable("UpdateGlobalTable", notFound("Global table not found: ")),
+  onLegacyGlobalTable("UpdateGlobalTableSettings", notFound("")),
   describing(
     "ListGlobalTables",
     {
@@ -95,15 +102,22 @@ function describing<Request>(
   };
 }
 
-function describingGlobalTable(name: string, messagePrefix: string): Operation {
-  return describing<{ readonly GlobalTableName: string }>(
+/** Builds an operation that always fails. */
+function onLegacyGlobalTable(name: string, errorFor: (tableName: string) => CoveyError): Operation {
+  const operation = describing<{ readonly GlobalTableName: string }>(
     name,
     { GlobalTableName: { ...GLOBAL_TABLE_NAME, required: true } },
     (action) => (request, services) => onTable(action)({ TableName: request.GlobalTableName }, services),
     ({ GlobalTableName }) => {
-      throw new CoveyError("GlobalTableNotFoundException", messagePrefix + noGlobalTable(GlobalTableName));
+      throw errorFor(GlobalTableName);
     },
   );
+  if (name.startsWith("Describe")) return operation;
+  return { ...operation, effect: "definition", audit: { request: { tableName: "GlobalTableName" } } };
+}
+
+function notFound(prefix: string): (tableName: string) => CoveyError {
+  return (tableName) => new CoveyError("GlobalTableNotFoundException", prefix + noGlobalTable(tableName));
 }
 
 function noGlobalTable(name: string): string {

@@ -106,13 +106,14 @@ async function stateOf(operation: string, path: readonly string[]): Promise<stri
 }
 
 /**
- * Returns the paths of all members. A structure is expanded into its members if a sample uses it, and is otherwise
- * listed as a single path.
+ * Returns the paths of all members. A structure is expanded into its members if a sample uses it and it has an
+ * effect, and is otherwise listed as a single path.
  */
 function pathsOf(operation: string, members: Members, parent: readonly string[] = []): readonly string[][] {
   return [...members].flatMap(([name, inner]) => {
     const path = [...parent, name];
-    return inner.size > 0 && samplesWith(operation, path).length > 0
+    const isIgnored = documented(operation).withoutEffect.includes(name);
+    return inner.size > 0 && !isIgnored && samplesWith(operation, path).length > 0
       ? pathsOf(operation, inner, path)
       : [path];
   });
@@ -139,7 +140,7 @@ describe.each(BUILT)("the request parameters of the operation %s", (operation) =
     for (const sample of samplesWith(operation, [])) {
       const { error, observed } = await outcomeOf(sample);
       expect(error?.message ?? "").toMatch(
-        /^$|conditional request failed|\[ConditionalCheckFailed\]|Global table with name/,
+        /^$|conditional request failed|\[ConditionalCheckFailed\]|Global table with name|Version 2017/,
       );
       expect(observed).toBe(outcomes.get(sample)!.observed);
     }

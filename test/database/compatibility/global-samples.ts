@@ -23,4 +23,17 @@ export const GLOBAL_SAMPLES: readonly (readonly [operation: string, request: Rec
   ["UpdateTable", { TableName, ReplicaUpdates: [{ Disassociate }] }],
   ["UpdateTable", { TableName, DisassociationProtectionEnabled: true }],
   ["DescribeTable", { TableName }],
+  ["CreateGlobalTable", { GlobalTableName: TableName, ReplicationGroup: [{ RegionName }] }],
+  ["UpdateGlobalTable", { GlobalTableName: TableName, ReplicaUpdates: [{ Create: { RegionName } }] }],
+  [
+    "UpdateGlobalTableSettings",
+    {
+      GlobalTableName: TableName,
+      GlobalTableBillingMode: "PROVISIONED",
+      GlobalTableProvisionedWriteCapacityUnits: 5,
+      GlobalTableProvisionedWriteCapacityAutoScalingSettingsUpdate: { MinimumUnits: 5 },
+      GlobalTableGlobalSecondaryIndexSettingsUpdate: [{ IndexName: "global" }],
+      ReplicaSettingsUpdate: [{ RegionName }],
+    },
+  ],
 ];

@@ -56,8 +56,8 @@ describe.each(WAYS)("the DynamoDB endpoint (HTTP parser: %s)", (way) => {
     });
 
     it("an operation that is not implemented yet gets an error that says so", async () => {
-      const reply = await endpoint.send({ headers: signedRequest("CreateGlobalTable"), body: "{}" });
-      const message = "CreateGlobalTable is not supported by this version of Covey";
+      const reply = await endpoint.send({ headers: signedRequest("StartBulkPutItems"), body: "{}" });
+      const message = "StartBulkPutItems is not supported by this version of Covey";
       expectError(reply, 400, "com.amazon.coral.service#UnknownOperationException", message);
     });
 

@@ -24,6 +24,7 @@ import {
 /** These are authorized, and then fail because the table is not global. */
 const FAILING: readonly Call[] = [
   ...each("DescribeGlobalTable DescribeGlobalTableSettings", { GlobalTableName: TableName }),
+  ...each("CreateGlobalTable UpdateGlobalTable UpdateGlobalTableSettings", { GlobalTableName: TableName }),
   ["DescribeTableReplicaAutoScaling", { TableName }],
   ["UpdateTable", { TableName, ReplicaUpdates: [{ Create: { RegionName: "eu-west-1" } }] }],
   ["UpdateTable", { TableName, ReplicaUpdates: [{ Delete: { RegionName: "eu-west-1" } }] }],
@@ -127,7 +128,7 @@ describe("every operation", () => {
         }),
       );
       await (FAILING.includes(call)
-        ? expect(response).rejects.toThrow(/does not exist|no link|not found/)
+        ? expect(response).rejects.toThrow(/does not exist|no link|not found|not available/)
         : response);
     }
     expect([...rows].sort()).toEqual(documented().sort());

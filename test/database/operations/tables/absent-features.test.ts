@@ -15,7 +15,7 @@ beforeAll(async () => {
 });
 afterAll(() => started.stop());
 
-it("Describe and List calls for unsupported features, such as global tables, report disabled or empty", async () => {
+it("Describe and List calls for unsupported features, such as Kinesis destinations, report disabled or empty", async () => {
   const responses = await Promise.all([
     client.send(new sdk.DescribeContributorInsightsCommand({ TableName, IndexName: "byColor" })),
     client.send(new sdk.DescribeKinesisStreamingDestinationCommand({ TableName })),
@@ -48,4 +48,18 @@ it("Describe and List calls for unsupported features return DynamoDB's errors fo
     ...Array(5).fill(sdk.ResourceNotFoundException),
     ...Array(2).fill(sdk.GlobalTableNotFoundException),
   ]);
+});
+
+it("a global table of version 2017.11.29 cannot be created, and is not found when it is updated", async () => {
+  const request = { GlobalTableName: TableName, ReplicationGroup: [], ReplicaUpdates: [] };
+  await expect(client.send(new sdk.CreateGlobalTableCommand(request))).rejects.toMatchObject({
+    name: "ValidationException",
+    message: expect.stringContaining("ReplicaUpdates"),
+  });
+  await expect(client.send(new sdk.UpdateGlobalTableCommand(request))).rejects.toThrow(
+    sdk.GlobalTableNotFoundException,
+  );
+  await expect(client.send(new sdk.UpdateGlobalTableSettingsCommand(request))).rejects.toThrow(
+    sdk.GlobalTableNotFoundException,
+  );
 });
