@@ -26,6 +26,7 @@ export {
   type IndexedWrite,
 } from "./errors.js";
 export type { NativeItem, NativeNumber, NativeValue } from "./marshalling.js";
+export type * from "./replica-requests.js";
 export type * from "./requests.js";
 export { DEFAULT_RETRY_POLICY, type RetryPolicy } from "./retry-policy.js";
 export { StreamConsumer, type ConsumerOptions, type ConsumerStats } from "./consumer/consumer.js";

@@ -3,6 +3,7 @@
  * plain JavaScript values; see `marshalling.ts`.
  */
 import type { NativeItem, NativeNumber, NativeValue } from "./marshalling.js";
+import type { GlobalTableDescription, GlobalTableUpdate } from "./replica-requests.js";
 
 /** An item in a response. */
 export type ReturnedItem = Record<string, NativeValue>;
@@ -124,7 +125,7 @@ export interface CreateTableInput {
   readonly warmThroughput?: WarmThroughput;
 }
 
-export interface UpdateTableInput {
+export interface UpdateTableInput extends GlobalTableUpdate {
   readonly tableName: string;
   readonly attributeDefinitions?: readonly AttributeDefinition[];
   readonly streamSpecification?: StreamSpecification;
@@ -145,7 +146,7 @@ export interface TableInput {
   readonly tableName: string;
 }
 
-export interface TableDescription {
+export interface TableDescription extends GlobalTableDescription {
   readonly tableName: string;
   readonly tableStatus: "CREATING" | "ACTIVE" | "UPDATING" | "DELETING";
   readonly tableId?: string;

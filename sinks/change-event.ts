@@ -3,7 +3,7 @@ import { marshalItem } from "../client/marshalling.js";
 import type { StreamRecord } from "../client/index.js";
 
 export function changeEvent(record: StreamRecord, streamArn: string, showsImages = true): object {
-  const { dynamodb, userIdentity } = record;
+  const { dynamodb, userIdentity, covey } = record;
   const { keys, newImage, oldImage } = dynamodb;
   return {
     eventID: record.eventID,
@@ -21,6 +21,7 @@ export function changeEvent(record: StreamRecord, streamArn: string, showsImages
       StreamViewType: dynamodb.streamViewType,
     },
     ...(userIdentity && { userIdentity }),
+    ...(covey && { covey }),
     eventSourceARN: streamArn,
   };
 }

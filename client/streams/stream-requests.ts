@@ -94,6 +94,13 @@ export interface StreamRecord {
   };
   /** Present only if the item was deleted because it expired. */
   readonly userIdentity?: { readonly principalId: string; readonly type: string };
+  /** Present only if another region of a global table sent the change. */
+  readonly covey?: {
+    /** Where the write was made. */
+    readonly region: string;
+    /** True if the write replaced one of this region that it had not seen. `oldImage` is then the write that lost. */
+    readonly conflict: boolean;
+  };
 }
 
 export interface GetRecordsOutput {

@@ -98,6 +98,9 @@ const RENAMED: Readonly<Record<string, string>> = {
   awsRegion: "awsRegion",
   dynamodb: "dynamodb",
   userIdentity: "userIdentity",
+  covey: "covey",
+  region: "region",
+  conflict: "conflict",
 };
 
 /** Converts a message, given the protobuf name and converter of each member. */

@@ -42,8 +42,9 @@ describe("a webhook that receives a table's stream records", () => {
       newImage: { pk: "a", exact: new DecimalNumber("0.12345678901234567890"), tags: new Set(["x"]) },
       oldImage: { pk: "a", bytes: Uint8Array.of(1, 2), gone: null },
     });
+    const covey = { region: "eu-west-1", conflict: true };
     const userIdentity = { type: "Service", principalId: "dynamodb.amazonaws.com" };
-    expect(await webhook().deliver([{ ...record, userIdentity }], NEVER)).toEqual([]);
+    expect(await webhook().deliver([{ ...record, userIdentity, covey }], NEVER)).toEqual([]);
     expect(JSON.parse(receiver.requests[0]!.body.toString())).toEqual({
       Records: [
         {
@@ -62,6 +63,7 @@ describe("a webhook that receives a table's stream records", () => {
             StreamViewType: "NEW_IMAGE",
           },
           userIdentity,
+          covey,
           eventSourceARN: STREAM_ARN,
         },
       ],

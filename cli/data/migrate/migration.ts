@@ -65,6 +65,10 @@ export class Migration {
     if (stream !== undefined && stream.arn.split("/")[1] !== source.TableName)
       throw progress.deadEnd("the progress in the target names the stream of another table");
     this.canResume = true;
+    if (source.Replicas?.length)
+      job.note(
+        "the source is a global table: the target gets no replicas, and --finish needs all regions to have stopped writing and caught up",
+      );
     if (progress.state.stream === undefined) await this.#startStream(source);
     progress.checkRetention();
     if (!progress.state.isCopied) await copy(run, progress, source);
@@ -137,7 +141,8 @@ export class Migration {
     job.begin(`waiting until the source has had no writes for ${formatDuration(settings.quietFor)}`);
     await changes.untilQuiet();
     await progress.save({ isFinishing: true });
-    if (progress.state.ownsStream) {
+    // The source may have become a global table meanwhile, whose stream cannot be turned off.
+    if (progress.state.ownsStream && !description.Replicas?.length) {
       // Only a stream that is off has a definite end.
       const table = await this.#describeSource();
       if (table.StreamSpecification?.StreamEnabled && table.LatestStreamArn === progress.state.stream!.arn)
@@ -168,10 +173,10 @@ export class Migration {
   }
 }
 
-function checkStream({ TableName, StreamSpecification: stream }: TableDescription): void {
+function checkStream({ TableName, Replicas, StreamSpecification: stream }: TableDescription): void {
   if (stream?.StreamEnabled && !stream.StreamViewType?.startsWith("NEW_"))
     throw new FinalError(
       `the stream of table "${TableName}" is of type ${stream.StreamViewType}, which lacks the new items; ` +
-        "turn it off, or replace it with one of type NEW_AND_OLD_IMAGES",
+        `${Replicas?.length ? "remove the table's replicas, and then " : ""}turn it off, or replace it with one of type NEW_AND_OLD_IMAGES`,
     );
 }
