@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { unwrapKey, wrapKey } from "../../access/identities/identities.js";
 import { sealerOf, type ClusterSecrets, type WrappedKeys } from "../../access/secret/cluster-secrets.js";
-import { CoveyError, isAccessRefusal, validationError } from "../../core/errors.js";
+import { abridged, CoveyError, isAccessRefusal, validationError } from "../../core/errors.js";
 import { FormatError, parseDocument } from "../../core/json-document.js";
 import type { Credentials } from "../../core/signature.js";
 import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
@@ -17,6 +17,7 @@ export const WIRE_VERSION = "1";
 export const LINKS_MAX = 32;
 const TIMEOUT_MS = 20_000;
 export const REPLY_BYTES_MAX = 2 * 1024 * 1024;
+const QUOTED_LENGTH_MAX = 600;
 
 const linkSchema = z.looseObject({
   clusterId: z.string(),
@@ -222,4 +223,9 @@ export class Links implements WrappedKeys {
       `this node lacks the cluster secret that wraps the key for ${region}`,
     );
   }
+}
+
+/** Makes text from another region fit for logs and terminals. */
+export function printable(text: string): string {
+  return abridged(text, QUOTED_LENGTH_MAX).replaceAll(/\p{Cc}/gu, " ");
 }

@@ -13,6 +13,18 @@ import type { Region } from "../tables/shared-record.js";
 import { tableArn } from "../tables/table-description.js";
 import { tableNameOf } from "../validation/table-name.js";
 import type { Operation, Services } from "./operation.js";
+import { tableNameOfArn } from "./resource-arn.js";
+
+/** Any JSON object that can be written again. */
+const responseSchema = z.looseObject({}).transform((response, context) => {
+  try {
+    return jsonResponse(response);
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    context.addIssue("it is nested too deeply");
+    return z.NEVER;
+  }
+});
 
 /**
  * Returns an operation with the same permissions that runs in `region`, if the request's table has or had a replica there.
@@ -38,10 +50,11 @@ export function operationFor(
   return {
     ...operation,
     async run(_request, _context, { tables, regions }) {
+      if (member === "ResourceArn") tableNameOfArn(request[member] as string, operation.name, services);
       const current = tables.described(name).table;
       const peer = peersOf(current).find((one) => one.name === region);
       if (isGlobal(current) && peer !== undefined)
-        return jsonResponse(await forward(regions, current, peer, operation.name, request));
+        return await forward(regions, current, peer, operation.name, request);
       throw new CoveyError(
         "ResourceNotFoundException",
         `Requested resource not found: the request is signed for ${region}, where ${name} has no replica any more`,
@@ -57,7 +70,7 @@ export function forward(
   peer: Region,
   operation: string,
   input: object,
-): Promise<object> {
+): Promise<Uint8Array> {
   const members = { ...replicaMembers(table, peer), Operation: operation, Input: JSON.stringify(input) };
-  return regions.links.call(peer.name, "ForwardRequest", { members, reply: z.looseObject({}) });
+  return regions.links.call(peer.name, "ForwardRequest", { members, reply: responseSchema });
 }

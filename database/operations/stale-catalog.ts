@@ -40,6 +40,7 @@ export async function wasCatalogStale(
 export function mayDependOnCatalog(error: unknown): boolean {
   if (!(error instanceof CoveyError) || error.outcome !== "none") return false;
   if (error.code !== "TransactionCanceledException") return CATALOG_ERRORS.has(error.code);
-  const reasons = error.details!["CancellationReasons"] as readonly CancellationReason[];
+  // An error from another region has no details.
+  const reasons = (error.details?.["CancellationReasons"] ?? []) as readonly CancellationReason[];
   return reasons.some(({ Code }) => CATALOG_REASONS.has(Code));
 }

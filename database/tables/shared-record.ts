@@ -36,7 +36,7 @@ export const regionSchema = z.object({
 });
 
 const settingSchema = z.object({
-  name: z.string().max(300),
+  name: z.string().regex(/^[\w./-]{1,300}$/),
   timeMicros: count,
   region: regionId,
   /** JSON, or "" if the setting was removed. */

@@ -17,6 +17,7 @@ import { MovedError } from "../../../replication/partitions.js";
 import { StaleRevisionError } from "../../commands/global-commands.js";
 import type { QueuePage } from "../../commands/queue-request.js";
 import { replicatesWith, type GlobalTable } from "../../global/global-table.js";
+import { printable } from "../../global/links.js";
 import { PAGES_MAX } from "../../global/merge-rows.js";
 import { PartitionQueue } from "../../global/partition-queue.js";
 import { replicaMembers, sync, type Ticket } from "../../global/sync.js";
@@ -38,7 +39,7 @@ const BACKOFF = { minMs: 200, maxMs: 5_000 };
 
 const replySchema = z.object({
   /** For each page, "" if all of it is committed, or the reason why not. Absent if the ticket is void. */
-  Failures: list(z.string(), 0, PAGES_MAX).optional(),
+  Failures: list(z.string().transform(printable), 0, PAGES_MAX).optional(),
 });
 
 export interface ChannelOptions extends GlobalJobContext {

@@ -73,10 +73,14 @@ export const createReplica: Operation<CreateReplicaRequest> = {
     await tables.refresh();
     regions.links.checkCaller(request);
     const record = parseSharedRecord(request);
-    senderOf(record, request);
+    if (senderOf(record, request).state === "removed")
+      throw validationError(`${request.SourceRegion} has been removed from ${request.TableName}`);
     const existing = tables.byName(request.TableName)?.table;
-    if (isFromEarlierAttempt(existing, record, request.SourceId))
+    if (isFromEarlierAttempt(existing, record, request.SourceId)) {
+      // The id must belong to the caller in this region's record too.
+      senderOf(existing.derived.global.shared, request);
       return jsonResponse({ Record: existing.derived.global.shared });
+    }
     if (existing !== undefined && statusOf(existing) !== "DELETING")
       throw validationError(
         `A table named ${request.TableName} already exists in this region: delete it first`,

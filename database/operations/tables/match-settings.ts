@@ -3,6 +3,7 @@ import { z } from "zod";
 import { CoveyError, validationError } from "../../../core/errors.js";
 import { list } from "../../../core/json-document.js";
 import type { GlobalTable } from "../../global/global-table.js";
+import { printable } from "../../global/links.js";
 import {
   BILLING_SETTING,
   CAPACITY_SETTING,
@@ -24,12 +25,16 @@ import {
 } from "../../tables/derived-data.js";
 import { ON_DEMAND_WARM_THROUGHPUT, type Throughput } from "../../tables/index-settings.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
+import { checkThroughputBounds } from "../../validation/billing.js";
 import { checkConstraints } from "../../validation/constraint-check.js";
 import { checkTypes } from "../../validation/type-check.js";
 import { checkVectorIndexes } from "../../validation/vector-spec.js";
 import type { Services } from "../operation.js";
 import { checkIndexUpdates } from "./index-updates.js";
 import { updatedTable, updateTable } from "./update-table.js";
+
+/** Bounds the work for a hostile record. The settings that the table has come first, so deletions are always tried. */
+const TRIED_SETTINGS_MAX = 128;
 
 const pair = (min: number) => z.tuple([z.number().int().min(min), z.number().int().min(min)]);
 const capacitySchema = z.tuple([pair(0), pair(Number.MIN_SAFE_INTEGER).nullable()]);
@@ -48,14 +53,19 @@ const indexSchema = z.object({
 export function matchSettings(table: GlobalTable, services: Services): TableDefinition {
   const [own, wanted] = [settingsOf(table), sharedSettingsOf(table)];
   let failure: CoveyError | undefined;
-  for (const name of differingSettings(own, wanted)) {
+  const differing = differingSettings(own, wanted);
+  // One step applies all capacity.
+  const capacity = differing.find(isCapacity);
+  for (const name of differing
+    .filter((one) => one === capacity || !isCapacity(one))
+    .slice(0, TRIED_SETTINGS_MAX)) {
     try {
       const changed = stepFor(name, wanted, table, services);
       if (differingSettings(own, settingsOf(changed)).length > 0) return changed;
     } catch (error) {
       if (!(error instanceof CoveyError)) throw error;
       failure ??= validationError(
-        `the setting ${name} from another region cannot be applied: ${error.message}`,
+        `the setting ${name} from another region cannot be applied: ${printable(error.message)}`,
       );
     }
   }
@@ -63,9 +73,12 @@ export function matchSettings(table: GlobalTable, services: Services): TableDefi
   return table;
 }
 
+function isCapacity(name: string): boolean {
+  return name === BILLING_SETTING || name.startsWith(CAPACITY_SETTING);
+}
+
 function stepFor(name: string, wanted: Settings, table: GlobalTable, services: Services): TableDefinition {
-  if (name === BILLING_SETTING || name.startsWith(CAPACITY_SETTING))
-    return withCapacity(table, wanted, services);
+  if (isCapacity(name)) return withCapacity(table, wanted, services);
   if (name !== TTL_SETTING && !name.startsWith(INDEX_SETTING)) throw validationError("it is unknown");
   const value = wanted.get(name) ?? "";
   const changed =
@@ -146,6 +159,7 @@ function withCapacity(
       capacitySchema,
       wanted.get(CAPACITY_SETTING + name) || "[[0,0],null]",
     );
+    checkThroughputBounds({ ReadCapacityUnits: reads, WriteCapacityUnits: writes });
     const units = isOnDemand
       ? { readUnits: 0, writeUnits: 0 }
       : { readUnits: reads || fallback.readUnits, writeUnits: writes || fallback.writeUnits };
