@@ -3,6 +3,7 @@ import { ACCESS } from "./targets/access.js";
 import { FILES } from "./targets/files.js";
 import { PEERS } from "./targets/peers.js";
 import { PORTS } from "./targets/ports.js";
+import { REGIONS } from "./targets/regions.js";
 import { REQUESTS } from "./targets/requests.js";
 
 export const TARGETS: Readonly<Record<string, Target>> = {
@@ -11,4 +12,5 @@ export const TARGETS: Readonly<Record<string, Target>> = {
   ...REQUESTS,
   ...FILES,
   ...PEERS,
+  ...REGIONS,
 };

@@ -64,8 +64,30 @@ const point: fc.Arbitrary<StreamPoint> = fc.record({
   number: fc.integer({ min: 0, max: 0xffff }),
 });
 const partition = fc.integer({ min: 0, max: 4_095 });
+const atRevision = { tableId: uint32, revision: fc.nat() };
+const write = { timeMicros: fc.maxSafeNat(), region: index };
+const version = fc.record({
+  ...write,
+  recoveryEpoch: fc.maxSafeNat(),
+  isExpired: fc.boolean(),
+  seen: fc.array(fc.record(write)),
+});
 
 const command: fc.Arbitrary<DatabaseCommand> = fc.oneof(
+  fc.record({
+    kind: fc.constant("merge" as const),
+    ...atRevision,
+    source: index,
+    rows: fc.array(fc.record({ key: bytes, version, stored: fc.option(bytes, { nil: undefined }) })),
+  }),
+  fc.record({
+    kind: fc.constant("advance" as const),
+    ...atRevision,
+    region: index,
+    sent: bytes,
+    complete: fc.uint8Array(),
+  }),
+  fc.record({ kind: fc.constant("collect" as const), ...atRevision, keys: fc.array(bytes) }),
   fc.record({ kind: fc.constant("put" as const), ...itemCommand, size, json: bytes }),
   fc.record({ kind: fc.constantFrom("update" as const, "delete" as const), ...itemCommand }),
   fc.record({
@@ -105,6 +127,14 @@ const command: fc.Arbitrary<DatabaseCommand> = fc.oneof(
 );
 
 const request: fc.Arbitrary<ReadRequest> = fc.oneof(
+  fc.record({
+    kind: fc.constantFrom("queuePage" as const, "queueProgress" as const, "tombstones" as const),
+    ...atRevision,
+    region: index,
+    after: fc.uint8Array(),
+    bytesMax: fc.nat(),
+    takesLargeRow: fc.boolean(),
+  }),
   fc.record({ kind: fc.constant("get" as const), keys: fc.array(bytes), clauses }),
   fc.record({
     kind: fc.constant("page" as const),

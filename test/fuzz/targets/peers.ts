@@ -6,8 +6,8 @@ import { decodeTopologyMessage } from "../../../cluster/topology/topology-messag
 import { MalformedRecordError } from "../../../core/byte-writer.js";
 import { FormatError } from "../../../core/json-document.js";
 import { VERSION } from "../../../core/version.js";
-import { decodeReadRequest } from "../../../database/commands/read-request.js";
-import { decodeCommand } from "../../../database/commands/write-command.js";
+import { decodeReadRequest, encodeReadRequest } from "../../../database/commands/read-request.js";
+import { decodeCommand, encodeCommand } from "../../../database/commands/write-command.js";
 import { encodeClaim, isAuthentic } from "../../../gossip/wire/claim.js";
 import { Keyring } from "../../../gossip/wire/keyring.js";
 import { decodePacket, encodeHeader, encodePacket } from "../../../gossip/wire/packet.js";
@@ -40,6 +40,22 @@ function recorded(kind: "frames" | "generatedFrames" | "packets"): Buffer[] {
 function messagesOf(bytes: Uint8Array) {
   const frame = readFrame(bytes, new StringCache());
   return frame.kind === "frame" ? frame.messages : undefined;
+}
+
+/** The recorded cluster has no global table. */
+function globalPayloads(): Buffer[] {
+  const [at, key] = [{ tableId: 1, revision: 2, region: 3 }, Buffer.from("key")];
+  const write = { timeMicros: 4, region: 3 };
+  const version = { ...write, recoveryEpoch: 0, isExpired: false, seen: [write] };
+  return [
+    withName(
+      "write",
+      encodeCommand({ kind: "merge", ...at, source: 3, rows: [{ key, version, stored: key }] }),
+    ),
+    withName("write", encodeCommand({ kind: "advance", ...at, sent: key, complete: key })),
+    withName("write", encodeCommand({ kind: "collect", ...at, keys: [key] })),
+    withName("read", encodeReadRequest({ kind: "queuePage", ...at, after: key })),
+  ];
 }
 
 export const PEERS: Record<string, Target> = {
@@ -102,7 +118,8 @@ export const PEERS: Record<string, Target> = {
           return message.kind === "forward" && message.partition !== SYSTEM_PARTITION
             ? withName(message.operation === "write" ? "write" : "read", message.command)
             : [];
-        }),
+        })
+        .concat(globalPayloads()),
     refusals: [FormatError, MalformedRecordError],
     run: (bytes) => {
       const [name, payload] = named(bytes);

@@ -1,0 +1,166 @@
+/** What a link's key can do, and how links are kept (G18, G20). The requests go from `EU` to `US`. */
+import { describe, expect, it, vi } from "vitest";
+import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
+import { sealerOf } from "../../../access/secret/cluster-secrets.js";
+import type { RequestContext } from "../../../database/database.js";
+import { GlobalAdmin } from "../../../database/global/global-admin.js";
+import { isGlobal } from "../../../database/global/global-table.js";
+import { REGION_OPERATIONS } from "../../../database/operations/index.js";
+import { fakeRegion } from "../../support/fake-region.js";
+import { runUntil } from "../../support/run-clock.js";
+import { SingleNode } from "../../support/single-node.js";
+import { ASIA, endOf, EU, Item, tableIn, TableName, US, withReplica } from "./two-regions.js";
+import { allow, asAlice, TABLES } from "../../support/policies.js";
+import { createTable, tableRequest } from "../../support/tables.js";
+
+const DENIED = /^AccessDeniedException/;
+const LINK = { region: EU, clusterId: EU, urls: [] };
+const FROM_ASIA = { SourceRegion: ASIA, SourceCluster: ASIA };
+const MANAGE = "CreateTableReplica DescribeTable UpdateTable DeleteTable";
+
+function linkKey(region: string, actions = "CreateTableReplica"): RequestContext {
+  const Condition = { StringEquals: { "covey:SourceRegion": region } };
+  return asAlice(
+    { Effect: "Allow", Action: "covey:CheckLink", Resource: "*", Condition },
+    { Effect: "Allow", Action: "covey:Replicate", Resource: TABLES + TableName, Condition },
+    allow(actions, TableName, Condition),
+  );
+}
+
+/** `send` makes a request that has the members of all operations between regions, and is valid unless `members` spoils it. */
+async function start() {
+  const regions = await withReplica([EU, ASIA]);
+  const { input } = regions.calls.findLast(
+    ({ from, operation }) => from === EU && operation === "SyncReplica",
+  )!;
+  const valid = {
+    ...input,
+    ...tableRequest(TableName, "p:S"),
+    Revision: 1,
+    Pages: [],
+    Operation: "DescribeTable",
+    Input: "{}",
+  };
+  const send = (operation: string, key: RequestContext, members = {}) =>
+    endOf(regions.run(US, operation, { ...valid, ...members }, key));
+  return { regions, send, record: input["Record"] as string };
+}
+
+describe.each(REGION_OPERATIONS.map(({ name }) => name))("%s", (name) => {
+  it("needs the key of the region that it claims to come from", async () => {
+    const { send } = await start();
+    expect(await send(name, linkKey(EU, MANAGE))).toBe("ok");
+    expect(await send(name, linkKey(EU, MANAGE), FROM_ASIA)).toMatch(DENIED);
+    expect(await send(name, asAlice(allow("*")))).toMatch(DENIED);
+  });
+
+  it("is refused from or for another cluster, without a link, and in an unknown wire version", async () => {
+    const { send } = await start();
+    expect(await send(name, {}, { SourceCluster: "other" })).toMatch("made for another cluster");
+    expect(await send(name, {}, { TargetCluster: "other" })).toMatch("made for another cluster");
+    expect(await send(name, {}, { SourceRegion: "other" })).toMatch("no link");
+    expect(await send(name, {}, { WireVersions: ["2"] })).toMatch("supports only version 1");
+    expect(await send(name, {}, { WireVersions: ["2", "1"] })).toBe("ok");
+  });
+});
+
+it.each(["CreateReplica", "SyncReplica", "MergeItems", "ForwardRequest"])(
+  "%s can use neither another table nor another region's id",
+  async (name) => {
+    const { send, record } = await start();
+    expect(await send(name, linkKey(EU, MANAGE), { TableName: "Others" })).toMatch(DENIED);
+    const forged = { ...FROM_ASIA, Record: record.replace(EU, ASIA) };
+    expect(await send(name, linkKey(ASIA, MANAGE), forged)).toMatch(`${ASIA} has no replica with the id`);
+  },
+);
+
+it("a link's key is refused for clients' requests, also for those that it may forward", async () => {
+  const { send } = await start();
+  for (const name of ["Scan", "PutItem", "ListTables", "CreateTable", "DescribeTable", "DeleteTable"])
+    expect(await send(name, linkKey(EU, "*"), { Item })).toMatch(DENIED);
+});
+
+it("a forwarded request needs its own permission, must be a table operation, and reaches only the replica", async () => {
+  const { regions, send } = await start();
+  await createTable(regions.node(US), "Others", "p:S");
+  const update = {
+    Operation: "UpdateTable",
+    Input: JSON.stringify({ TableName: "Others", DeletionProtectionEnabled: true }),
+  };
+  expect(await send("ForwardRequest", linkKey(EU), update)).toMatch(DENIED);
+  for (const Operation of ["Scan", "PutResourcePolicy", "ForwardRequest"])
+    expect(await send("ForwardRequest", {}, { Operation })).toMatch("enum value set");
+  expect(await send("ForwardRequest", {}, update)).toBe("ok");
+  expect(regions.node(US).tables.usable("Others").deletionProtection).toBe(false);
+});
+
+it("a removed region can neither write nor forward", async () => {
+  const { regions, send } = await start();
+  await regions.addReplica(TableName, US, ASIA);
+  const merge = (S: string) =>
+    send(
+      "MergeItems",
+      {},
+      {
+        Revision: tableIn(regions, US)!.derived!.revision,
+        Pages: [[{ Time: 1, Region: 1, Seen: [], Item: { p: { S } } }]],
+      },
+    );
+  await merge("before");
+  await regions.admin(US).remove(TableName, EU);
+  await merge("after");
+  expect((await regions.run(US, "Scan", { TableName })).Count).toBe(2);
+  expect(await send("ForwardRequest", {})).toMatch("has been removed");
+});
+
+it("a link that a table uses can be neither removed nor pointed at another cluster", async () => {
+  const admin = (await withReplica()).admin(US);
+  await expect(admin.unlink(EU)).rejects.toThrow("still has a replica");
+  await expect(admin.link({ ...LINK, clusterId: "other" })).rejects.toThrow("still has a replica");
+});
+
+it("a link's key is stored wrapped, and outlasts its cluster secret once it is rewrapped", async () => {
+  const client = vi.fn(fakeRegion);
+  const {
+    database: { regions },
+    secrets,
+    group,
+  } = new SingleNode({ regions: { client } });
+  const admin = new GlobalAdmin(regions);
+  const credentials = { accessKeyId: "AKIA1", secretAccessKey: "very secret" };
+  await admin.link({ ...LINK, credentials });
+  expect(Buffer.from(group.get(`region-link/${EU}`)!.value).toString()).not.toContain("very secret");
+
+  const [old, next] = [secrets.first, new ClusterSecret()];
+  secrets.replace([next]);
+  await expect(admin.check(EU)).rejects.toThrow("lacks the cluster secret");
+  secrets.replace([next, old]);
+  expect([await regions.links.rewrap(), await regions.links.rewrap()]).toEqual([1, 0]);
+  expect(regions.links.wrappedKeys().map(sealerOf)).toEqual([next.fingerprint]);
+  secrets.replace([next]);
+  await admin.check(EU);
+  expect(client.mock.calls[0]![0].credentials).toEqual(credentials);
+});
+
+it("a cluster at version 1 cannot be linked", async () => {
+  const { database } = new SingleNode({ backup: { clusterVersion: () => 1 } });
+  await expect(new GlobalAdmin(database.regions).link(LINK)).rejects.toThrow("covey upgrade finish");
+});
+
+it("a backup has no shared record, and the table that is restored from it is ordinary", async () => {
+  const regions = await withReplica();
+  const {
+    group,
+    tables,
+    database: { backup },
+  } = regions.node(US);
+  const { BackupArn } = (await regions.run(US, "CreateBackup", { TableName, BackupName: "kept" }))
+    .BackupDetails;
+  const records = group.list("").map(({ value }) => Buffer.from(value).toString());
+  expect(records.filter((json) => json.includes('"kept"'))).toEqual([expect.not.stringContaining(EU)]);
+  await runUntil(regions.clock, () => backup.backups.unfinished().length === 0);
+  await regions.run(US, "RestoreTableFromBackup", { BackupArn, TargetTableName: "Restored" });
+  await runUntil(regions.clock, () => backup.restores.running().length === 0);
+  expect(isGlobal(tables.usable("Restored"))).toBe(false);
+  expect((await regions.run(US, "Scan", { TableName: "Restored" })).Items).toEqual([Item]);
+});
