@@ -141,8 +141,8 @@ monitoring:
   dashboard: false
 
 networkPolicy:
-  # Let only clients, Covey's own pods and Prometheus reach the nodes, and let nodes reach only each other, DNS and the
-  # object store.
+  # Let only clients, Covey's own pods and Prometheus reach the nodes, and let nodes reach only each other, DNS, the
+  # object store and linked regions.
   enabled: true
   # Who may reach the client ports, as peers of a NetworkPolicy. By default: this namespace, and those with the label
   # `covey-client=true`.
@@ -150,6 +150,13 @@ networkPolicy:
   clients:
     - podSelector: {}
     - namespaceSelector: { matchLabels: { covey-client: "true" } }
+  # The clusters that this one is linked to for global tables, as peers of a NetworkPolicy, such as
+  # `ipBlock: { cidr: 10.2.0.0/16 }`. Nodes may connect to them, and they may reach the DynamoDB port.
+  # @schema { items: { type: object } }
+  regions: []
+  # The ports of those clusters' DynamoDB endpoints.
+  # @schema { minItems: 1, items: { type: integer, minimum: 1, maximum: 65535 } }
+  regionPorts: [8000]
   # More egress rules for the nodes, for example to a collector of traces.
   # @schema { items: { type: object } }
   extraEgress: []

@@ -33,7 +33,10 @@ sinks:
     serviceAccountName: archiver
     resources: { limits: { memory: 1Gi } }
 monitoring: { enabled: true, dashboard: true, labels: { release: prometheus } }
-networkPolicy: { extraEgress: [{ ports: [{ port: 4318, protocol: TCP }] }] }
+networkPolicy:
+  regions: [{ ipBlock: { cidr: 198.51.100.0/24 } }]
+  regionPorts: [443, 30800]
+  extraEgress: [{ ports: [{ port: 4318, protocol: TCP }] }]
 zones: { spread: true, fromNode: true }
 onePodPerMachine: true
 nodeSelector: { pool: databases }

@@ -246,6 +246,16 @@ describe("the Helm chart", needs("helm"), () => {
     expect(new Set(open(full, "egress"))).toEqual(new Set([53, 9000, 443, 6443, 8443, 4318]));
   });
 
+  it("opens only the DynamoDB ports between the nodes and linked regions", () => {
+    const portsOf = (direction: string) =>
+      everywhere<object[]>(ofKind(full, "NetworkPolicy"), direction)
+        .flat()
+        .filter((rule) => everywhere(rule, "cidr").includes("198.51.100.0/24"))
+        .map((rule) => everywhere(rule, "port"));
+    expect(portsOf("ingress")).toEqual([[8000]]);
+    expect(portsOf("egress")).toEqual([[443, 30800]]);
+  });
+
   it("lets Prometheus find the admin port, and alerts only on this release's metrics", () => {
     const [selector] = everywhere<Labels>(ofKind(full, "ServiceMonitor"), "matchLabels");
     const found = ofKind(full, "Service").filter(({ metadata }) => matches(selector!, metadata.labels));
@@ -265,13 +275,16 @@ describe("the Helm chart", needs("helm"), () => {
   });
 
   it("accepts the values shown in the guide", () => {
-    const blocks = blocksOf("docs/kubernetes.md").filter(({ language }) => language === "yaml");
-    const objects = render({ values: parse(blocks.map(({ text }) => text).join("\n")) as object });
-    expect(configOf(objects)).toMatchObject({
+    const [backups, linked, sinks] = blocksOf("docs/kubernetes.md")
+      .filter(({ language }) => language === "yaml")
+      .map(({ text }) => render({ values: parse(text) as object }));
+    expect(configOf(linked!).allowedHosts).toContain("covey.us.example.com");
+    expect(everywhere(everywhere(linked, "egress"), "cidr")).toEqual(["10.2.0.0/16"]);
+    expect(configOf(backups!)).toMatchObject({
       backupBucket: "my-covey-backups",
       backupIntervalMs: 86_400_000,
     });
-    expect(everywhere(objects, "args")).toContainEqual(
+    expect(everywhere(sinks, "args")).toContainEqual(
       expect.arrayContaining(["webhook", "--name=sink-audit", "50"]),
     );
   });

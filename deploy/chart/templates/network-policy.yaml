@@ -32,6 +32,13 @@ spec:
       ports:
         - { port: 8000, protocol: TCP }
         - { port: 7000, endPort: 7047, protocol: TCP }
+    {{- with .Values.networkPolicy.regions }}
+    # Linked regions.
+    - from:
+        {{- toYaml . | nindent 8 }}
+      ports:
+        - { port: 8000, protocol: TCP }
+    {{- end }}
     {{- if ne .Values.service.type "ClusterIP" }}
     # Connections from outside can arrive with the address of a client, a load balancer or a machine.
     - ports:
@@ -76,6 +83,15 @@ spec:
         - { port: 443, protocol: TCP }
         - { port: 6443, protocol: TCP }
         - { port: 8443, protocol: TCP }
+    {{- end }}
+    {{- with .Values.networkPolicy.regions }}
+    # Linked regions.
+    - to:
+        {{- toYaml . | nindent 8 }}
+      ports:
+        {{- range $.Values.networkPolicy.regionPorts }}
+        - { port: {{ . }}, protocol: TCP }
+        {{- end }}
     {{- end }}
     {{- with .Values.networkPolicy.extraEgress }}
     {{- toYaml . | nindent 4 }}
