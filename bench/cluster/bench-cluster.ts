@@ -47,6 +47,7 @@ export class BenchCluster {
     readonly spares?: number;
     readonly nodeFlags: readonly string[];
     readonly build?: URL;
+    readonly region?: string;
     /** Omit for a node's defaults on loopback. */
     readonly security?: Security | undefined;
   }): Promise<BenchCluster> {
@@ -59,6 +60,7 @@ export class BenchCluster {
       count: nodes + spares,
       initialMembers: nodes,
       ...(security.tls && { security: "full" }),
+      ...(options.region !== undefined && { environment: { COVEY_REGION: options.region } }),
       flags: ["--auth", security.auth, "--encrypt-at-rest", String(security.encryptAtRest)],
       nodeFlags: [...V8_FLAGS, ...nodeFlags],
       program: () => program,

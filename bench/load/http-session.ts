@@ -20,6 +20,7 @@ interface ApiResponse {
 
 export class HttpSession implements Session {
   readonly #nextStep: () => Step;
+  readonly #table: string;
   readonly #addresses: readonly string[];
   readonly #connections: readonly HttpConnection[];
   /** Indexed by worker and built lazily. */
@@ -31,6 +32,7 @@ export class HttpSession implements Session {
 
   private constructor(options: LoadOptions, connections: readonly HttpConnection[]) {
     this.#nextStep = stepsOf(options);
+    this.#table = options.table ?? TABLE;
     this.#addresses = options.addresses;
     this.#signer = options.credentials && new RequestSigner(options.credentials);
     this.#connections = connections;
@@ -117,7 +119,7 @@ export class HttpSession implements Session {
 
   #request(worker: number, operation: string, input: object): HttpRequest {
     const host = this.#addresses[worker % this.#addresses.length]!;
-    return new HttpRequest(host, operation, { TableName: TABLE, ...input });
+    return new HttpRequest(host, operation, { TableName: this.#table, ...input });
   }
 }
 

@@ -26,6 +26,8 @@ export interface Target extends Access {
 }
 
 export interface LoadOptions<Name = OperationName> extends Workload<Name>, Target {
+  /** Another table than the benchmark's. Only `HttpSession` supports this. */
+  readonly table?: string;
   /** Operations per second. Omit to run as fast as possible. */
   readonly rate?: number | undefined;
 }
