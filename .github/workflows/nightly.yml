@@ -26,6 +26,7 @@ jobs:
             properties,
             chaos,
             network,
+            regions,
             kills,
             transactions,
             console,

@@ -54,6 +54,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "cuts links, shifts clocks and cuts power in a fixed order (root)",
     command: endToEnd("faults/chaos.test.ts"),
   },
+  regions: {
+    summary: "cuts the link between two clusters for five minutes, kills their nodes, and fails over (root)",
+    command: endToEnd("regions"),
+  },
   kills: {
     summary: "kills each node under load, all nodes together, and each participant at each step of a move",
     command: tests("smoke", "end-to-end/topology/kills.test.ts", "end-to-end/faults/restart-all.test.ts"),
@@ -136,7 +140,8 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     command: tests("long/release.test.ts"),
   },
   terraform: {
-    summary: "creates, updates and destroys examples/terraform with OpenTofu (conda-forge)",
+    summary:
+      "creates, updates and destroys examples/terraform and a global table with OpenTofu (conda-forge)",
     command: tests("long/terraform.test.ts"),
   },
   embeddings: {

@@ -3,6 +3,7 @@
  * one of the hosts, so faults on that host's links affect them.
  */
 import { fork, type ChildProcess } from "node:child_process";
+import { once } from "node:events";
 import { createServer, type AddressInfo } from "node:net";
 import { join } from "node:path";
 import { REPOSITORY } from "../local-nodes.js";
@@ -35,13 +36,18 @@ export class Gateway {
     return `127.0.0.1:${await known}`;
   }
 
+  /** Forwards a local port to the same port on the loopback address of the gateway's host. Rejects if it is in use. */
+  async mirror(port: number): Promise<void> {
+    await this.#listen("127.0.0.1", port, port);
+  }
+
   close(): void {
     this.#process.kill("SIGKILL");
   }
 
-  async #listen(host: string, port: number): Promise<number> {
+  async #listen(host: string, port: number, localPort = 0): Promise<number> {
     const server = createServer();
-    await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+    await once(server.listen(localPort, "127.0.0.1"), "listening");
     const { port: local } = server.address() as AddressInfo;
     // Hand the listening socket to the child. It stays bound to this process's loopback interface, even though the
     // child runs in another network namespace.
