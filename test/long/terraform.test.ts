@@ -10,6 +10,8 @@ import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { describe, expect, it, onTestFinished } from "vitest";
 import type * as testing from "../../cli/testing/index.js";
+import { pairFlags } from "../end-to-end/support/pair-flags.js";
+import { Shell } from "../end-to-end/support/shell.js";
 import { needs } from "../harness/requirements.js";
 import { awsProviderFolder } from "../harness/aws-provider.js";
 import { blocksOf } from "../support/code-blocks.js";
@@ -18,8 +20,9 @@ import { LocalNodes, REPOSITORY } from "../support/local-nodes.js";
 const TESTING = pathToFileURL(join(REPOSITORY, "dist/cli/testing/index.js")).href;
 const { startCovey } = (await import(TESTING)) as typeof testing;
 
-const [PROVIDER, COMMANDS] = blocksOf("docs/terraform.md").map(({ text }) => text);
+const [PROVIDER, COMMANDS, GLOBAL_TABLE] = blocksOf("docs/terraform.md").map(({ text }) => text);
 const REGION = "eu-west-1";
+const REPLICA_REGION = "us-east-1";
 const TableName = "orders";
 const OTHER_KEY = "arn:aws:kms:eu-west-1:111122223333:key/other";
 const CHANGES = [
@@ -29,22 +32,35 @@ const CHANGES = [
   "-var=point_in_time_recovery=false",
   '-var=tags={owner="sales"}',
 ];
+const REPLICA_TAG = `
+resource "aws_dynamodb_tag" "site" {
+  provider     = aws.replica
+  resource_arn = one(aws_dynamodb_table.orders.replica).arn
+  key          = "site"
+  value        = "backup"
+}
+`;
 
 type SdkConfig = ReturnType<LocalNodes["sdkConfig"]>;
 /** Runs an OpenTofu command and returns its output. Rejects, with the output, unless it exits with 0. */
 type Tofu = (...args: string[]) => Promise<string>;
 
+interface Workspace {
+  readonly tofu: Tofu;
+  readonly write: (name: string, text: string) => void;
+}
+
 /** Copies the example and `files` into a temporary folder. */
-function workspace(files: Record<string, string>, environment: Record<string, string>): Tofu {
+function workspace(files: Record<string, string>, environment: Record<string, string>): Workspace {
   const cwd = mkdtempSync(join(tmpdir(), "covey-tofu-"));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   cpSync(join(REPOSITORY, "examples/terraform"), cwd, { recursive: true });
   // This override replaces `tofu init`, which would download the provider.
   const override = `provider_installation {\n dev_overrides { "hashicorp/aws" = "${awsProviderFolder()}" }\n}\n`;
-  for (const [name, text] of Object.entries({ ...files, ".tofurc": override }))
-    writeFileSync(join(cwd, name), text);
+  const write = (name: string, text: string) => writeFileSync(join(cwd, name), text);
+  for (const [name, text] of Object.entries({ ...files, ".tofurc": override })) write(name, text);
   const env = { PATH: process.env["PATH"], HOME: cwd, TMPDIR: cwd, ...environment };
-  return async (...args) => {
+  const tofu: Tofu = async (...args) => {
     const { stdout } = await promisify(execFile)("tofu", [...args, "-no-color", "-input=false"], {
       cwd,
       env,
@@ -53,6 +69,26 @@ function workspace(files: Record<string, string>, environment: Record<string, st
     });
     return stdout;
   };
+  return { tofu, write };
+}
+
+async function startSecured(region: string): Promise<LocalNodes> {
+  const store = mkdtempSync(join(tmpdir(), "covey-store-"));
+  onTestFinished(() => rmSync(store, { recursive: true }));
+  const environment = { COVEY_REGION: region, COVEY_ACCEPT_KMS_KEYS: "true", COVEY_OBJECT_STORE: store };
+  const nodes = await LocalNodes.start({ security: "full", environment });
+  onTestFinished(() => nodes.remove());
+  return nodes;
+}
+
+const providerFor = ({ http }: LocalNodes) => PROVIDER!.replaceAll("https://localhost:8000", http[0]!);
+
+function securedWorkspace(nodes: LocalNodes): Workspace {
+  const { ca, credentials } = nodes;
+  return workspace(
+    { "provider.tf": providerFor(nodes), "ca.pem": ca },
+    { AWS_ACCESS_KEY_ID: credentials.accessKeyId, AWS_SECRET_ACCESS_KEY: credentials.secretAccessKey },
+  );
 }
 
 function closing<T extends { destroy(): void }>(client: T): T {
@@ -61,7 +97,11 @@ function closing<T extends { destroy(): void }>(client: T): T {
 }
 
 /** Creates, updates and destroys the example. `whileCreated` runs before it is destroyed. */
-async function lifecycle(tofu: Tofu, config: Partial<SdkConfig>, whileCreated?: () => Promise<void>) {
+async function lifecycle(
+  { tofu }: Workspace,
+  config: Partial<SdkConfig>,
+  whileCreated?: () => Promise<void>,
+) {
   const [dynamodb, iam] = [closing(new DynamoDB(config)), closing(new IAM(config))];
   const table = async () => (await dynamodb.describeTable({ TableName })).Table!;
   const recovery = async () =>
@@ -138,23 +178,25 @@ async function useRoles(config: SdkConfig): Promise<void> {
   await expect(reports.putItem(order("acme"))).rejects.toMatchObject(denied);
 }
 
+/** Returns what each replica of a global table has for itself, or undefined if this cluster has no table. */
+async function replicaIn(nodes: LocalNodes) {
+  const dynamodb = closing(new DynamoDB(nodes.sdkConfig(0)));
+  if ((await dynamodb.listTables({})).TableNames!.length === 0) return undefined;
+  const { TableArn, Replicas = [] } = (await dynamodb.describeTable({ TableName })).Table!;
+  const { ContinuousBackupsDescription: backups } = await dynamodb.describeContinuousBackups({ TableName });
+  const { Tags } = await dynamodb.listTagsOfResource({ ResourceArn: TableArn });
+  return {
+    others: Replicas.map(({ RegionName }) => RegionName),
+    recovery: backups!.PointInTimeRecoveryDescription!.PointInTimeRecoveryStatus,
+    tags: Tags!.map(({ Key }) => Key!).sort(),
+  };
+}
+
 describe("OpenTofu with the AWS provider", needs("opentofu"), () => {
   it("creates, updates and destroys the example's table and IAM resources on a secured cluster", async () => {
-    const store = mkdtempSync(join(tmpdir(), "covey-store-"));
-    onTestFinished(() => rmSync(store, { recursive: true }));
-    const environment = { COVEY_REGION: REGION, COVEY_ACCEPT_KMS_KEYS: "true", COVEY_OBJECT_STORE: store };
-    const nodes = await LocalNodes.start({ security: "full", environment });
-    onTestFinished(() => nodes.remove());
+    const nodes = await startSecured(REGION);
     const config = nodes.sdkConfig(0);
-    const provider = PROVIDER!.replaceAll("https://localhost:8000", config.endpoint);
-    const tofu = workspace(
-      { "provider.tf": provider, "ca.pem": nodes.ca },
-      {
-        AWS_ACCESS_KEY_ID: config.credentials.accessKeyId,
-        AWS_SECRET_ACCESS_KEY: config.credentials.secretAccessKey,
-      },
-    );
-    await lifecycle(tofu, config, () => useRoles(config));
+    await lifecycle(securedWorkspace(nodes), config, () => useRoles(config));
   });
 
   it("creates, updates and destroys the example's resources on a dev server, set up by environment alone", async () => {
@@ -164,4 +206,41 @@ describe("OpenTofu with the AWS provider", needs("opentofu"), () => {
     const environment = Object.fromEntries(variables.split(" ").map((variable) => variable.split("=")));
     await lifecycle(workspace({}, environment), db.config);
   });
+
+  // The provider pauses for 90 seconds after it has created a replica.
+  it(
+    "creates, changes and removes a replica, and destroys a global table",
+    { timeout: 1_800_000 },
+    async () => {
+      const [own, other] = [await startSecured(REGION), await startSecured(REPLICA_REGION)];
+      const shell = new Shell(own.http[0]!);
+      onTestFinished(() => shell.remove());
+      await shell.ok(`covey region link --tables ${TableName} --manage ${pairFlags(own, other)}`);
+      const { tofu, write } = securedWorkspace(own);
+      write("replica.tf", providerFor(own).replace(`"${REGION}"`, `"${REPLICA_REGION}"\n alias = "replica"`));
+      const apply = async (configuration: string) => {
+        write("main.tf", configuration);
+        expect(await tofu("apply", "-auto-approve")).not.toContain("must be replaced");
+        expect(await tofu("plan", "-detailed-exitcode")).toContain("No changes.");
+      };
+      const both = () => Promise.all([own, other].map(replicaIn));
+      const table = { others: [REPLICA_REGION], recovery: "DISABLED", tags: ["team"] };
+      const replica = { others: [REGION], recovery: "ENABLED", tags: ["team"] };
+
+      await apply(GLOBAL_TABLE!);
+      expect(await both()).toEqual([table, replica]);
+
+      await apply(GLOBAL_TABLE!.replace("recovery = true", "recovery = false") + REPLICA_TAG);
+      expect(await both()).toEqual([table, { ...replica, recovery: "DISABLED", tags: ["site", "team"] }]);
+
+      await apply(GLOBAL_TABLE!.replace(/replica \{[^}]*\}/, ""));
+      await expect.poll(both).toEqual([{ ...table, others: [] }, undefined]);
+
+      await apply(GLOBAL_TABLE!);
+      expect(await both()).toMatchObject([table, { others: [REGION], recovery: "ENABLED" }]);
+
+      expect(await tofu("destroy", "-auto-approve")).toContain("1 destroyed");
+      await expect.poll(both).toEqual([undefined, undefined]);
+    },
+  );
 });
