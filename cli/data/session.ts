@@ -23,6 +23,8 @@ export interface Session extends DataContext {
   /** The URL that requests go to. */
   readonly endpoint: string;
   readonly side?: DataOptions["side"];
+  /** The value of `--region`, which selects a replica of a global table (G19). */
+  readonly region?: string | undefined;
   /** Makes three attempts at each call. */
   readonly api: DynamoApi;
   /** Returns an API for long work, whose calls outlast the restart of a node. */
@@ -87,7 +89,7 @@ export async function withSession(
   };
   const retryingApi = (retry: RetryOptions): DynamoApi => new HttpApi(target, retry);
   try {
-    await work({ ...context, endpoint, side, api: new HttpApi(target), retryingApi });
+    await work({ ...context, endpoint, side, region: options.region, api: new HttpApi(target), retryingApi });
   } catch (error) {
     throw explain(error, endpoint, side);
   } finally {
@@ -95,16 +97,29 @@ export async function withSession(
   }
 }
 
-/** Rejects with CommandError if there is no such table. */
-export async function describeTable({ api }: Session, name: string): Promise<TableDescription> {
+/** Rejects with CommandError if there is no such table or replica. */
+export async function describeTable({ api, region }: Session, name: string): Promise<TableDescription> {
   try {
     const { Table } = await api.call("DescribeTable", { TableName: name });
     if (Table === undefined) throw new CommandError("the endpoint does not serve the DynamoDB API");
+    requireRegion(Table, region);
     return Table;
   } catch (error) {
     if (!hasCode(error, "ResourceNotFoundException")) throw error;
     throw new CommandError(`there is no table "${name}"; "covey table list" shows the tables`);
   }
+}
+
+/** Throws CommandError if a global table's description is from another region, as after a typo in `--region`. */
+export function requireRegion(
+  { TableName, TableArn, Replicas }: TableDescription,
+  region: string | undefined,
+): void {
+  const found = TableArn?.split(":")[3];
+  if (region !== undefined && Replicas !== undefined && found !== region)
+    throw new CommandError(
+      `this would use "${TableName}" in ${found}, not in ${region}; check --region and --endpoint`,
+    );
 }
 
 /** Returns if the user agrees or has passed --yes. Otherwise throws CommandError. */

@@ -88,9 +88,9 @@ function addTableCommands(global: Command, context: GlobalContext): void {
   add("freeze <table>", "make this region refuse clients' writes", ["covey global freeze orders"]).action(
     action("freeze", context),
   );
-  add("thaw <table>", "make this region accept writes again", ["covey global thaw orders"]).action(
-    action("thaw", context),
-  );
+  add("thaw <table>", "make this region accept writes again", ["covey global thaw orders"])
+    .alias("unfreeze")
+    .action(action("thaw", context));
   addDataCommand(global, "conflicts <table>", "print this region's writes that lost to another region's", [
     "covey global conflicts orders --since 1h --output jsonl",
   ])

@@ -4,7 +4,7 @@ import { CommandError } from "../command-context.js";
 import type { DataOptions } from "../data/context.js";
 import { verify as compare } from "../data/migrate/verify.js";
 import { printRows } from "../data/output.js";
-import { describeTable, withSession, type Session } from "../data/session.js";
+import { describeTable, requireRegion, withSession, type Session } from "../data/session.js";
 import { Job, type JobOptions } from "../data/transfer/job.js";
 import type { Item } from "../dynamodb/api.js";
 import { readConflicts } from "../dynamodb/conflicts.js";
@@ -22,7 +22,9 @@ export function conflicts(
 ): Promise<void> {
   // The stream is that of the endpoint's cluster, so the description must be too.
   return withSession({ ...options, region: undefined }, context, async (session) => {
-    const { TableArn, LatestStreamArn, StreamSpecification: stream } = await describeTable(session, name);
+    const table = await describeTable(session, name);
+    requireRegion(table, options.region);
+    const { TableArn, LatestStreamArn, StreamSpecification: stream } = table;
     if (LatestStreamArn === undefined) throw new CommandError(`"${name}" is not a global table`);
     const row = (item: Item | undefined) => (item ? rowOf(item, options.dynamodbJson === true) : null);
     const view = stream?.StreamViewType ?? "";

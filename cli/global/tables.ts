@@ -38,7 +38,9 @@ export async function status(
     ...one.replicas.map((replica) => [
       one.name,
       replica.region,
-      replica.state + (replica.hasGap ? ", gap" : ""),
+      replica.state +
+        (replica.isFrozen ? ", frozen" : "") +
+        (replica.hasGap ? ", gap" : replica.problem ? ", failing" : ""),
       age(replica.sentUntilMs),
       age(replica.receivedUntilMs),
     ]),
@@ -131,7 +133,7 @@ export async function remove(
   options: ChangeOptions,
 ): Promise<void> {
   const { admin, state } = await open(name, options);
-  const { receivedUntilMs } = replicaIn(state, name, region);
+  const { receivedUntilMs, problem } = replicaIn(state, name, region);
   if (tableIn(state, name).state === "DELETING") {
     await confirmOrStop(
       context,
@@ -147,6 +149,10 @@ export async function remove(
       : `The last watermark from ${region} is ${new Date(receivedUntilMs).toISOString()}.\n` +
           `${state.region} has all writes that ${region} acknowledged before it. Later ones may be lost, and later transactions partial.\n`,
   );
+  if (problem === undefined)
+    context.note(
+      `${region} still responded at the last sync; "covey table update ${name} --remove-replica ${region}" would lose nothing`,
+    );
   await confirmOrStop(context, options, `Remove ${region} from "${name}" for good?`);
   await admin.call("globalRemove", { table: name, region });
   context.print(`removed ${region} from "${name}"\n`);

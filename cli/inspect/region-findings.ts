@@ -33,7 +33,7 @@ function tableTroubles({ name, state, isFrozen, pendingSettings, problem: reason
     troubles.push(
       warning(
         `${name} is frozen, so this region refuses writes to it.`,
-        `To accept them again, run "covey global thaw ${name}".`,
+        `Unless this region is a standby, run "covey global thaw ${name}".`,
       ),
     );
   if (pendingSettings.length > 0)

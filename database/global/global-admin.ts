@@ -64,6 +64,7 @@ export class GlobalAdmin {
       replicas: peersOf(table).map((peer) => ({
         region: peer.name,
         state: replicaStatusOf(peer),
+        isFrozen: regions.reports.of(table, peer).isFrozen,
         sentUntilMs: regions.watermarkOf(table, peer, "sent"),
         receivedUntilMs: regions.watermarkOf(table, peer, "received"),
         clockAheadMs: regions.reports.of(table, peer).clock?.aheadMs,

@@ -28,6 +28,8 @@ const reportSchema = z.looseObject({
   leavingAtMs: z.number().optional(),
   /** The peer's clock at the last sync, and at least how far it was ahead of this region's. */
   clock: z.object({ timeMs: z.number(), aheadMs: z.number() }).optional(),
+  /** Whether the peer refused client writes at its last sync. */
+  isFrozen: z.boolean().optional(),
   /** Why nothing can be sent to the peer. */
   problem: z.string().optional(),
 });

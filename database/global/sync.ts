@@ -3,6 +3,7 @@ import { z } from "zod";
 import { CoveyError, validationError } from "../../core/errors.js";
 import { list, parseDocument, type FormatError } from "../../core/json-document.js";
 import { requireRoom } from "../../replication/system-group/system-group.js";
+import { isFrozen } from "../tables/derived-data.js";
 import {
   checkRecordSize,
   hasNewResync,
@@ -41,6 +42,8 @@ export interface SyncMembers extends ReplicaMembers {
   readonly Record: string;
   /** In Unix milliseconds. It is for the pass that `Record` implies. */
   readonly Watermark?: number | undefined;
+  /** Only shown to operators. */
+  readonly Frozen?: boolean;
 }
 
 const replySchema = z.object({
@@ -84,6 +87,7 @@ export async function sync(
   const members: SyncMembers = {
     ...replicaMembers(table, peer),
     Record: JSON.stringify(shared),
+    Frozen: isFrozen(table),
     Watermark: watermarkMs,
   };
   const startMs = regions.nowMs();
@@ -102,7 +106,7 @@ export async function receiveSync(
   found: TableDefinition | undefined,
   request: SyncMembers & LinkMembers,
 ): Promise<SyncReply> {
-  const { SourceId, TargetId, Watermark } = request;
+  const { SourceId, TargetId, Watermark, Frozen = false } = request;
   const record = parseSharedRecord(request);
   // A region that is on its own speaks only for itself. Its operator may have removed regions that still have each other.
   const alone = isGlobal(found) && peersOf(found).length === 0 ? [selfOf(found)] : [];
@@ -126,10 +130,9 @@ export async function receiveSync(
     return withOwnState(withGlobal(learned, { joining: undefined }), "active");
   });
   const { shared, gaps, pass } = table.derived.global;
-  if (hasWatermark(table))
-    await regions.reports.update(table, senderOf(shared, request), {
-      received: { timeMs: Watermark!, pass },
-    });
+  const received = hasWatermark(table) && { received: { timeMs: Watermark!, pass } };
+  if (replicatesWith(table, SourceId))
+    await regions.reports.update(table, senderOf(shared, request), { ...received, isFrozen: Frozen });
   return {
     Record: shared,
     Revision:

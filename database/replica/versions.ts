@@ -76,7 +76,9 @@ export function versionEffects(
 /** Throws ValidationException if the table is frozen in this region (G15). */
 export function refuseIfFrozen(table: TableDefinition): void {
   if (isFrozen(table))
-    throw validationError(`Table ${table.name} is frozen in this region: write to another of its regions`);
+    throw validationError(
+      `Table ${table.name} is frozen in this region: write to another region, or thaw it`,
+    );
 }
 
 function lastWriteOf(region: number, version: Version): Version["seen"][number] | undefined {

@@ -72,6 +72,7 @@ function State({ row, nowMs }: { readonly row: Row; readonly nowMs: number }) {
       <Group gap={6}>
         <Badge color={color}>{label}</Badge>
         {row.table.isFrozen && <Badge color="blue">Frozen here</Badge>}
+        {row.replica?.isFrozen && <Badge color="blue">Frozen there</Badge>}
       </Group>
       {notesOf(row).map((note) => (
         <Text key={note} size="xs" mt={4} style={{ whiteSpace: "normal", overflowWrap: "anywhere" }}>

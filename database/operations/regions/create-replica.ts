@@ -34,7 +34,7 @@ import {
 } from "./link-members.js";
 
 interface CreateReplicaRequest
-  extends LinkMembers, Omit<SyncMembers, "TargetId" | "Watermark">, CreateTableRequest {}
+  extends LinkMembers, Pick<SyncMembers, "SourceId" | "Record">, CreateTableRequest {}
 
 /** The members of CreateTable that another region may set. Tags, policies, keys and deletion protection stay local (G17). */
 const DEFINITION = [

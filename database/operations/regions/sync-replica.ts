@@ -2,6 +2,7 @@ import type { LinkMembers } from "../../global/links.js";
 import { receiveSync, type SyncMembers } from "../../global/sync.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import { CLOCK_MICROS_MAX, RECORD_BYTES_MAX } from "../../tables/shared-record.js";
+import { BOOLEAN } from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import type { Operation } from "../operation.js";
 import { LINK_TRAITS, REPLICA_MEMBERS, replicatePermission, REQUIRED_TEXT } from "./link-members.js";
@@ -16,6 +17,7 @@ export const syncReplica: Operation<LinkMembers & SyncMembers> = {
   shape: structure("SyncReplicaInput", {
     ...REPLICA_MEMBERS,
     Record: REQUIRED_TEXT,
+    Frozen: BOOLEAN,
     Watermark: { kind: "integer", javaType: "Long", min: 0, max: CLOCK_MICROS_MAX },
   }),
   permissions: replicatePermission,

@@ -23,6 +23,10 @@ const CHANGE = {
 const replica = z.object({
   region: z.string(),
   state,
+  isFrozen: z
+    .boolean()
+    .optional()
+    .describe("Whether that region refused writes when it last called this one."),
   sentUntilMs: z
     .number()
     .optional()

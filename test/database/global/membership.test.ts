@@ -66,6 +66,7 @@ it("refuses writes in a frozen region, but merges there, and waits for its open 
   await expect(orders.put("a", "new", "x")).rejects.toThrow("is frozen in this region");
   await orders.put("b", "new", "y");
   expect(await orders.waits("a")).toBe(false);
+  expect(orders.regions.admin("b").status()[0]!.replicas).toMatchObject([{ isFrozen: true }]);
   await finish();
   expect([
     await orders.waits("a"),
