@@ -84,6 +84,8 @@ export class RegionNetwork {
   readonly #random: Random;
   /** Keyed by the names of the sender and the receiver. */
   readonly #cutUntilMs = new Map<string, number>();
+  /** Until then a region gets syncs but no pages, as behind a proxy that drops large requests. */
+  readonly #noPagesUntilMs = new Map<SimulatedRegion, number>();
 
   constructor(run: Run) {
     this.#run = run;
@@ -131,6 +133,10 @@ export class RegionNetwork {
         nextBetween(random, 0, 6_000),
         random.next() < 0.7,
       );
+    });
+    run.repeat("lost pages", 8_000, (random) => {
+      const to = this.regions[nextInteger(random, this.regions.length)]!;
+      this.#noPagesUntilMs.set(to, run.world.nowMs + nextBetween(random, 0, 6_000));
     });
     run.repeat("region faults", 4_000, async (random) => {
       const node = this.#nodes[nextInteger(random, this.#nodes.length)]!;
@@ -210,6 +216,8 @@ export class RegionNetwork {
     { operation, body }: RegionCall,
   ): Promise<Outcome> {
     if (!(await this.#travel()) || this.#isCut(from, to)) return { end: "unknown" };
+    if (operation === "MergeItems" && (this.#noPagesUntilMs.get(to) ?? 0) > this.#run.world.nowMs)
+      return { end: "unknown" };
     const input = JSON.parse(Buffer.from(body).toString()) as object;
     this.onRequest?.(from, to, input);
     const outcome = await to.cluster.send(this.#random, operation, input);
