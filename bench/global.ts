@@ -24,7 +24,7 @@ const WINDOW_MS = 2_000;
 /** Time for the work that nodes defer after a write. */
 const SETTLE_MS = 200;
 const PROBES = { workers: 40, rate: 40 };
-const PROBE_POLL_MS = 10;
+const PROBE_POLL_MS = 50;
 
 const { values } = parseArgs({
   options: {

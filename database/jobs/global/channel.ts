@@ -26,8 +26,9 @@ import { jsonList } from "../../responses/json-bytes.js";
 import type { Region } from "../../tables/shared-record.js";
 import type { GlobalJobContext } from "./global-task.js";
 
-/** Under load, changes wait this long, so that they share the cost of a page. A change after a quiet time does not wait. */
-const INTERVAL_MS = 200;
+/** A page costs both regions about as much as a write. So the more pages a round has, the longer changes gather for the next. */
+const PAUSE_PER_PAGE_MS = 25;
+const PAUSE_MS_MAX = 400;
 const LOG_CURSOR_MS = 1_000;
 /** A page in a shared request has this part of the size of a large one. */
 const SMALL_PAGE = 1 / 16;
@@ -119,7 +120,7 @@ export class Channel {
     this.schedule();
   }
 
-  /** Starts the work that is due, now or at the end of the interval. */
+  /** Starts the work that is due, now or at the end of the pause. */
   schedule(): void {
     const { clock } = this.#options;
     if (this.#stopped.signal.aborted) return;
@@ -141,7 +142,7 @@ export class Channel {
       (source) => source.hasRows && !source.isBusy && source.retryAtMs <= nowMs && this.#leads(source),
     );
     if (due.length === 0) return;
-    this.#roundAtMs = nowMs + INTERVAL_MS;
+    this.#roundAtMs = nowMs + Math.min(due.length * PAUSE_PER_PAGE_MS, PAUSE_MS_MAX);
     if (this.#validTicket() === undefined) {
       if (this.#syncAtMs <= nowMs) void this.#sync(table);
       return;
