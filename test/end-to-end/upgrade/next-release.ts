@@ -36,7 +36,7 @@ export const NEXT_RELEASE_PATCHES: readonly Patch[] = [
   {
     file: "database/commands/item-command.ts",
     from: "const bytes = writer.uint32(0).finish();",
-    to: `const bytes = writer.uint32(0).finish(); if (${IS_ACTIVE} && command.kind === "put") bytes[0] = 200;`,
+    to: `const bytes = writer.uint32(0).finish(); if (${IS_ACTIVE} && bytes[0] === WriteCode.put) bytes[0] = 200;`,
   },
   {
     file: "database/commands/item-command.ts",
