@@ -218,10 +218,16 @@ export async function changeReplica(
   RegionName: string,
   waiting: Waiting,
 ): Promise<void> {
-  await api.call(
-    "UpdateTable",
-    { TableName, ReplicaUpdates: [{ [action]: { RegionName } }] },
-    waiting.signal,
+  const input = { TableName, ReplicaUpdates: [{ [action]: { RegionName } }] };
+  // After its last other region has gone, a table deletes its versions, and its status does not show that.
+  await until(waiting, `"${TableName}" to leave its former regions (see "covey global status")`, () =>
+    api.call("UpdateTable", input, waiting.signal).then(
+      () => true,
+      (error: Error) =>
+        hasCode(error, "ResourceInUseException") && error.message.includes("former regions")
+          ? false
+          : Promise.reject(error),
+    ),
   );
   const what = `the replica in ${RegionName} to ${action === "Create" ? "become active" : "be deleted"}`;
   let shown: string | undefined;

@@ -1,0 +1,16 @@
+import { expect, it, vi } from "vitest";
+import { ApiError } from "../../../cli/dynamodb/api.js";
+import { changeReplica } from "../../../cli/dynamodb/tables.js";
+
+function addReplicaAfter(refusal: string): Promise<void> {
+  const call = vi
+    .fn()
+    .mockRejectedValueOnce(new ApiError("ResourceInUseException", refusal))
+    .mockResolvedValue({ Table: { Replicas: [{ RegionName: "b", ReplicaStatus: "ACTIVE" }] } });
+  return changeReplica({ call }, "orders", "Create", "b", { timeoutMs: 60_000 });
+}
+
+it("adding a replica waits while the table leaves its former regions, and after no other refusal", async () => {
+  await expect(addReplicaAfter("Table is leaving its former regions: orders")).resolves.toBeUndefined();
+  await expect(addReplicaAfter("Table orders has changed meanwhile")).rejects.toThrow("has changed");
+});
