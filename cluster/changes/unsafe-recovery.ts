@@ -20,6 +20,7 @@
  */
 import { compareBallots, type Ballot } from "../../core/ballot.js";
 import type { Epoch, LogIndex, NodeId, PartitionId } from "../../core/ids.js";
+import { parentOf } from "../../core/partition-map.js";
 import { configurationOf, isQuorum, systemConfigurationOf } from "../../ring/configuration.js";
 import { planMoves } from "./move-plan.js";
 import { refused, type Refused } from "./refusal.js";
@@ -126,7 +127,7 @@ export function planRecovery(
   for (const [partition, configuration] of topology.partitions.entries()) {
     if (isQuorum(configurationOf(configuration), (nodeId) => !isLost(nodeId))) continue;
     const copies = copiesOf(partition, configuration, states, isLost);
-    const [best, ...others] = copies;
+    const [best, ...others] = besideParent(copies, partition, topology, partitions);
     if (best !== undefined) {
       const voters = configurationOf(configuration).voters.flat();
       partitions.push({ partition, ...best, lost: [...new Set(voters.filter(isLost))] });
@@ -248,6 +249,20 @@ function copiesOf(
     if (copies.length > 0) return copies;
   }
   return [];
+}
+
+/** If a child must be forked again, puts the node first on which its parent goes on, because only there the rows stay (L19). */
+function besideParent(
+  copies: readonly Copy[],
+  partition: PartitionId,
+  { foundingCount }: Topology,
+  recovered: readonly RecoveredPartition[],
+): readonly Copy[] {
+  if (partition < foundingCount || copies[0]?.lastIndex !== 0) return copies;
+  const parent = recovered.find((one) => one.partition === parentOf(foundingCount, partition));
+  return copies.toSorted(
+    (a, b) => Number(b.survivor === parent?.survivor) - Number(a.survivor === parent?.survivor),
+  );
 }
 
 function byLog(copies: readonly (CopyState & { readonly survivor: NodeId })[]): Copy[] {

@@ -5,6 +5,7 @@
 import { z } from "zod";
 import { type NodeId, type PartitionId, SYSTEM_PARTITION } from "../../core/ids.js";
 import { list } from "../../core/json-document.js";
+import { parentOf } from "../../core/partition-map.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import { isMoving } from "../../ring/configuration.js";
 import { epochSchema, nameSchema, partitionIdSchema } from "../../ring/topology-codec.js";
@@ -71,6 +72,8 @@ export function reportOf(
   const matched: TopologyReport["matched"][number][] = [];
   const opened: TopologyReport["opened"][number][] = [];
   const copied: TopologyReport["copied"][number][] = [];
+  // A parent must not move away while a child may still need its rows here (L19).
+  const needed = replication.forkable().map((child) => parentOf(topology.foundingCount, child));
   for (const { partition, consensus, catchUp } of replication.replicas()) {
     const { configuration, openIndex, openedEpoch, commitIndex } = consensus;
     if (partition === SYSTEM_PARTITION || !isMoving(configuration)) continue;
@@ -78,7 +81,7 @@ export function reportOf(
     const bytes = catchUp.transferredBytes;
     if (bytes > 0) copied.push({ partition, bytes });
     if (openedEpoch === epoch) opened.push({ partition, epoch });
-    if (openIndex === undefined) continue;
+    if (openIndex === undefined || needed.includes(partition)) continue;
     const nodeIds = learners.filter((nodeId) => {
       const matchIndex = consensus.matchIndexOf(nodeId) ?? 0;
       return matchIndex >= openIndex && matchIndex + LAG_MAX >= commitIndex;

@@ -179,6 +179,16 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
     patch(TWIN, " && !isTooLate"),
   ),
   mutant(
+    "L19",
+    "a parent moves away before its child is forked again",
+    patch("cluster/topology/topology-report.ts", " || needed.includes(partition)"),
+  ),
+  mutant(
+    "L19",
+    "a child is forked again on another node than its parent's",
+    patch("cluster/changes/unsafe-recovery.ts", "copies[0]?.lastIndex !== 0", "true"),
+  ),
+  mutant(
     "L20",
     "a topology lists its seals before the first split",
     patch("ring/topology-codec.ts", "topology.sealTimes.length > 0 && "),

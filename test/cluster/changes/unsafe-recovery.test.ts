@@ -239,3 +239,22 @@ it("an unsafe recovery is refused if it would not help, or if a member is unreac
   const blind = survivor(topology, "c", { system: copy(1, 1, { complete: false }) });
   expect(codeFor([blind], ["a", "b"])).toBe("lostMajority");
 });
+
+it.each(["d", "e"])(
+  "a lost child is forked again on %s if that node has the parent's best copy (L19)",
+  (best) => {
+    const replicas = ["a", "b", "c", "d", "e"];
+    const three = topologyOf(replicas);
+    const topology = changed(
+      { ...three, replicationFactor: 5, partitions: three.partitions.map((one) => ({ ...one, replicas })) },
+      { kind: "startSplit" },
+      { kind: "openSplits", openTo: 9 },
+      { kind: "recordSeal", child: 8, sealedAtMs: 1 },
+    );
+    const states = ["d", "e"].map((node) =>
+      survivor(topology, node, { copies: { 0: copy(2, node === best ? 11 : 10), 8: copy(0, 0) } }),
+    );
+    const { partitions } = planned(states, ["a", "b", "c"]);
+    expect([partitions[0]!.survivor, partitions[8]!.survivor]).toEqual([best, best]);
+  },
+);
