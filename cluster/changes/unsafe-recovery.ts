@@ -127,7 +127,7 @@ export function planRecovery(
   for (const [partition, configuration] of topology.partitions.entries()) {
     if (isQuorum(configurationOf(configuration), (nodeId) => !isLost(nodeId))) continue;
     const copies = copiesOf(partition, configuration, states, isLost);
-    const [best, ...others] = besideParent(copies, partition, topology, partitions);
+    const [best, ...others] = usableCopies(copies, partition, topology, partitions, states);
     if (best !== undefined) {
       const voters = configurationOf(configuration).voters.flat();
       partitions.push({ partition, ...best, lost: [...new Set(voters.filter(isLost))] });
@@ -251,18 +251,26 @@ function copiesOf(
   return [];
 }
 
-/** If a child must be forked again, puts the node first on which its parent goes on, because only there the rows stay (L19). */
-function besideParent(
+/**
+ * A lost child can be forked again only on the node that its parent is recovered from (L19). Any other copy of the parent is
+ * about to be replaced, possibly by one that has already deleted the child's rows.
+ */
+function usableCopies(
   copies: readonly Copy[],
   partition: PartitionId,
-  { foundingCount }: Topology,
+  { foundingCount, partitions }: Topology,
   recovered: readonly RecoveredPartition[],
+  states: ReadonlyMap<NodeId, SurvivorState>,
 ): readonly Copy[] {
   if (partition < foundingCount || copies[0]?.lastIndex !== 0) return copies;
   const parent = recovered.find((one) => one.partition === parentOf(foundingCount, partition));
-  return copies.toSorted(
-    (a, b) => Number(b.survivor === parent?.survivor) - Number(a.survivor === parent?.survivor),
-  );
+  if (parent === undefined) return copies;
+  const { survivor } = parent;
+  // A node that has not heard of the child yet reports nothing about it.
+  const isUnaware = partition >= states.get(survivor)!.topology.partitionCount;
+  return isUnaware && partitions[partition]!.replicas.includes(survivor)
+    ? [{ ...copies[0], survivor }]
+    : copies.filter((copy) => copy.survivor === survivor);
 }
 
 function byLog(copies: readonly (CopyState & { readonly survivor: NodeId })[]): Copy[] {

@@ -217,7 +217,8 @@ export class Moves {
         opened.set(partition, Math.max(opened.get(partition) ?? 0, epoch));
     }
     const reachable = topology.members.map(({ nodeId }) => nodeId).filter((id) => this.#isReachable(id));
-    return { persisted, matched, opened, reachable: new Set(reachable) };
+    const forkable = new Map([...this.#reports].map(([nodeId, report]) => [nodeId, report.forkable ?? []]));
+    return { persisted, matched, opened, forkable, reachable: new Set(reachable) };
   }
 
   #isReachable(nodeId: NodeId): boolean {

@@ -5,7 +5,6 @@
 import { z } from "zod";
 import { type NodeId, type PartitionId, SYSTEM_PARTITION } from "../../core/ids.js";
 import { list } from "../../core/json-document.js";
-import { parentOf } from "../../core/partition-map.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import { isMoving } from "../../ring/configuration.js";
 import { epochSchema, nameSchema, partitionIdSchema } from "../../ring/topology-codec.js";
@@ -35,6 +34,8 @@ export const reportSchema = z.object({
   followsSystemGroup: z.boolean(),
   /** Partitions for which the node has data but no replica. */
   leftovers: list(partitionIdSchema, 0, partitionsMax),
+  /** Children that the node has no copy of, but can still fork from their parent (L19). This fact can become false. */
+  forkable: list(partitionIdSchema, 0, partitionsMax).optional(),
   /** Present while a split is under way; see `SplitReport`. These facts can become false. */
   split: z
     .object({
@@ -72,8 +73,7 @@ export function reportOf(
   const matched: TopologyReport["matched"][number][] = [];
   const opened: TopologyReport["opened"][number][] = [];
   const copied: TopologyReport["copied"][number][] = [];
-  // A parent must not move away while a child may still need its rows here (L19).
-  const needed = replication.forkable().map((child) => parentOf(topology.foundingCount, child));
+  const forkable = replication.forkable();
   for (const { partition, consensus, catchUp } of replication.replicas()) {
     const { configuration, openIndex, openedEpoch, commitIndex } = consensus;
     if (partition === SYSTEM_PARTITION || !isMoving(configuration)) continue;
@@ -81,7 +81,7 @@ export function reportOf(
     const bytes = catchUp.transferredBytes;
     if (bytes > 0) copied.push({ partition, bytes });
     if (openedEpoch === epoch) opened.push({ partition, epoch });
-    if (openIndex === undefined || needed.includes(partition)) continue;
+    if (openIndex === undefined) continue;
     const nodeIds = learners.filter((nodeId) => {
       const matchIndex = consensus.matchIndexOf(nodeId) ?? 0;
       return matchIndex >= openIndex && matchIndex + LAG_MAX >= commitIndex;
@@ -97,6 +97,7 @@ export function reportOf(
     copied,
     followsSystemGroup: replication.replicaOf(SYSTEM_PARTITION)?.consensus.canVote ?? false,
     leftovers,
+    ...(forkable.length > 0 && { forkable }),
     ...(topology.split && {
       split: { id: topology.split.id, families, ...splitProgressOf(topology, replication) },
     }),

@@ -181,7 +181,12 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
   mutant(
     "L19",
     "a parent moves away before its child is forked again",
-    patch("cluster/topology/topology-report.ts", " || needed.includes(partition)"),
+    patch("cluster/changes/move-schedule.ts", " || forkable.get(survivor)?.includes(child) === true"),
+  ),
+  mutant(
+    "L19",
+    "a parent moves away before its child's survivor has reported",
+    patch("cluster/changes/move-schedule.ts", "!hasReported || "),
   ),
   mutant(
     "L19",

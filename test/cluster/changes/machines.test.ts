@@ -37,6 +37,7 @@ function stepsFrom(topology: Topology): Topology[] {
       ),
       matched: each(partitions, all),
       opened: each(partitions, Infinity),
+      forkable: new Map(),
       reachable: all,
     },
     { total: 99, perSource: 99, perTarget: 99 },

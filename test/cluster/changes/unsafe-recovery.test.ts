@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { recoveryView } from "../../../cluster/topology/recovery-view.js";
 import { initialTopology, lastRecoveryOf, memberOf, type Topology } from "../../../ring/topology.js";
 import { configurationOf, isQuorum } from "../../../ring/configuration.js";
 import {
@@ -240,21 +241,41 @@ it("an unsafe recovery is refused if it would not help, or if a member is unreac
   expect(codeFor([blind], ["a", "b"])).toBe("lostMajority");
 });
 
-it.each(["d", "e"])(
-  "a lost child is forked again on %s if that node has the parent's best copy (L19)",
-  (best) => {
-    const replicas = ["a", "b", "c", "d", "e"];
-    const three = topologyOf(replicas);
-    const topology = changed(
-      { ...three, replicationFactor: 5, partitions: three.partitions.map((one) => ({ ...one, replicas })) },
-      { kind: "startSplit" },
-      { kind: "openSplits", openTo: 9 },
-      { kind: "recordSeal", child: 8, sealedAtMs: 1 },
-    );
+describe("with five replicas, a lost child (L19)", () => {
+  const replicas = ["a", "b", "c", "d", "e"];
+  const three = topologyOf(replicas);
+  const topology = changed(
+    { ...three, replicationFactor: 5, partitions: three.partitions.map((one) => ({ ...one, replicas })) },
+    { kind: "startSplit" },
+    { kind: "openSplits", openTo: 9 },
+    { kind: "recordSeal", child: 8, sealedAtMs: 1 },
+  );
+
+  it.each(["d", "e"])("is forked again on %s if that node has the parent's best copy", (best) => {
     const states = ["d", "e"].map((node) =>
       survivor(topology, node, { copies: { 0: copy(2, node === best ? 11 : 10), 8: copy(0, 0) } }),
     );
     const { partitions } = planned(states, ["a", "b", "c"]);
     expect([partitions[0]!.survivor, partitions[8]!.survivor]).toEqual([best, best]);
-  },
-);
+  });
+
+  it("is forked again on a node that has not heard of it yet, and the plan warns of missing items", () => {
+    const unaware = survivor(three, "d", { copies: { 0: copy(2, 11) } });
+    const lagging = survivor(topology, "e", { copies: { 0: copy(2, 10), 8: copy(0, 0) } });
+    const copies = new Map([[0, copy(2, 11)]]);
+    const plan = planned([[unaware[0], { ...unaware[1], copies }], lagging], ["a", "b", "c"]);
+    expect(plan.partitions[8]).toMatchObject({ partition: 8, survivor: "d" });
+    expect(recoveryView(plan).warnings.join()).toContain("The survivors have no log of partitions 8.");
+  });
+
+  it("is reported as having no copy if the parent's best copy has begun its sweep", () => {
+    const swept = survivor(topology, "d", { copies: { 0: copy(2, 11), 8: copy(0, 0, { complete: false }) } });
+    const lagging = survivor(topology, "e", { copies: { 0: copy(2, 10), 8: copy(0, 0) } });
+    expect(planned([swept, lagging], ["a", "b", "c"]).stuck).toEqual([8]);
+    // The operator can give up the parent's last writes instead.
+    expect(planned([lagging], ["a", "b", "c", "d"]).partitions[8]).toMatchObject({
+      partition: 8,
+      survivor: "e",
+    });
+  });
+});
