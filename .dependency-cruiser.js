@@ -104,12 +104,14 @@ const browserCode = [
   "^node/admin/api/",
   "^ring/replication-factor[.]ts$",
   "^cli/dynamodb/",
-  "^core/(async/backoff|csv-fields|ids|partition-map|random|record-splitter|token)[.]ts$",
-  "^core/(expressions|partiql)/",
+  "^core/(async/backoff|csv-fields|ids|partition-map|punctuation|random|record-splitter|token)[.]ts$",
+  "^core/(expressions|formats|partiql)/",
   "^core/(errors|items/(attribute-value|decimal|nesting))[.]ts$",
   "^cli/format[.]ts$",
 ];
-const browserPackages = ["zod", "lossless-json"].map((name) => `node_modules/${name}`);
+const browserPackages = ["zod", "lossless-json", "ion-js", "fzstd", "xxhash-wasm"].map(
+  (name) => `node_modules/${name}`,
+);
 
 const inside = (...folders) => `^(${folders.join("|")})/`;
 const oneOf = (files) => `^(${files.join("|")})$`;

@@ -164,7 +164,7 @@ export interface TableDescription extends GlobalTableDescription {
   readonly itemCount?: number;
   readonly tableSizeBytes?: number;
   readonly warmThroughput?: WarmThroughput;
-  /** Present if the table was made by a restore. */
+  /** Present while the table is being restored. */
   readonly restoreSummary?: {
     readonly sourceBackupArn?: string;
     readonly sourceTableArn?: string;

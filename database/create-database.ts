@@ -4,6 +4,7 @@
  * partitions.
  */
 import { Account } from "../access/identities/account.js";
+import { withoutStoreAddress } from "./backup/store/store-errors.js";
 import { Regions, type RegionDependencies } from "./global/regions.js";
 import { operationFor } from "./operations/forwarding.js";
 import { checkArnScope } from "./operations/resource-arn.js";
@@ -33,6 +34,7 @@ import { Jobs, type JobsOptions } from "./jobs/jobs.js";
 import { operationNamed, OPERATIONS } from "./operations/index.js";
 import { AuthorizedTables } from "./operations/permissions/authorized-tables.js";
 import { type Operation, type Services } from "./operations/operation.js";
+import { refusalMessage } from "./operations/refusals.js";
 import { severalTablesOf } from "./operations/request-tables.js";
 import { wasCatalogStale } from "./operations/stale-catalog.js";
 import { matchSettings } from "./operations/tables/match-settings.js";
@@ -125,6 +127,7 @@ class Coordinator implements DatabaseWithJobs {
   readonly capacity: Capacity;
   readonly grants: GrantExchange;
   readonly operations: ReadonlySet<string> = new Set(OPERATIONS.map(({ name }) => name));
+  readonly #logger: JobsOptions["logger"];
   readonly #services: Services;
   readonly #background: Background;
   readonly #freshness: Freshness;
@@ -194,6 +197,7 @@ class Coordinator implements DatabaseWithJobs {
     this.grants = new GrantExchange(coordinator.nodeId, clock, capacityPeers);
     this.capacity = new Capacity(this.grants, meter, traffic, config);
     const slice = new TimeSlice(clock);
+    this.#logger = dependencies.logger;
     this.#services = {
       partitions,
       tables,
@@ -239,7 +243,8 @@ class Coordinator implements DatabaseWithJobs {
 
   async execute(name: string, input: unknown, context: RequestContext): Promise<Uint8Array> {
     const operation = operationNamed(name);
-    if (operation === undefined) throw new CoveyError("UnknownOperationException", "");
+    if (operation === undefined)
+      throw new CoveyError("UnknownOperationException", refusalMessage(name) ?? "");
     const startMs = this.#services.clock.monotonicMs();
     // A client that only asks whether its index or restore is done must not slow that work down.
     if (operation.effect !== "definition" && operation.describesCatalog !== true)
@@ -260,7 +265,7 @@ class Coordinator implements DatabaseWithJobs {
       if (error instanceof CoveyError && error.code === "ValidationException") {
         checkAttributeTypes(operation.shape, input);
       }
-      throw error;
+      throw withoutStoreAddress(error, context.tenant, this.#logger);
     } finally {
       this.#count(operation, input, startMs, failure);
     }

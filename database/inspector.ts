@@ -15,7 +15,7 @@ import { schemaOf } from "./tables/query-range.js";
 import type { TableCatalog } from "./tables/table-catalog.js";
 import { statusOf, type TableDefinition } from "./tables/table-definition.js";
 import { collectionOf } from "./tables/table-key.js";
-import type { SampledKey, TrafficSampler } from "./traffic/traffic-sampler.js";
+import type { CountedKey, TrafficSampler } from "./traffic/traffic-sampler.js";
 
 export type KeyValue = { readonly S: string } | { readonly N: string } | { readonly B: string };
 
@@ -94,7 +94,7 @@ export class Inspector {
   }
 
   /** Returns the names of a sampled key, or undefined if its table or index no longer exists. */
-  name({ tableId, indexId, values }: SampledKey): NamedKey | undefined {
+  name({ tableId, indexId, values }: CountedKey): NamedKey | undefined {
     const table = this.table(tableId);
     if (table === undefined) return undefined;
     const index = derivedDataOf(table).globalIndexes.find(({ id }) => id === indexId);

@@ -35,7 +35,7 @@ import { encodeWriteResult, type Written } from "./commands/write-result.js";
 import { DEFAULT_CONFIG, type DatabaseConfig } from "./database-config.js";
 import type { FeedDriver } from "./jobs/feed/feed-driver.js";
 import { backfillKey, indexStatisticsKey } from "./records/derived-key.js";
-import { lastLoadKey, statisticsKey, tableIdOfItemKey } from "./records/record-key.js";
+import { bulkLoadKey, lastLoadKey, statisticsKey, tableIdOfItemKey } from "./records/record-key.js";
 import { SCAN_GUARDS } from "./records/scan-guards.js";
 import { tableLock } from "./records/table-lock.js";
 import {
@@ -48,6 +48,7 @@ import type { ReferenceTime } from "./reference-time.js";
 import { adoptWrite } from "./replica/adopt-write.js";
 import { keysOfItemWrite } from "./replica/apply-change.js";
 import { readChangePage, readClockState, readItemPage } from "./replica/archive-read.js";
+import { bulkPutWrite } from "./replica/bulk-put-write.js";
 import { ChangeRows, markWrite } from "./replica/change-rows.js";
 import { feedWrite, fenceWrite } from "./replica/feed-write.js";
 import { backfillWrite } from "./replica/backfill-write.js";
@@ -189,6 +190,8 @@ class DatabaseMachine implements PartitionMachine {
         return backfillWrite(command, this.#tables, this.#services.outboxBound);
       case "load":
         return loadWrite(command, this.#tables, this.#services);
+      case "bulkPut":
+        return this.#at("latest", bulkPutWrite(command, this.#tables, this.#services));
       case "merge":
       case "advance":
       case "collect":
@@ -313,7 +316,7 @@ function always(evaluation: Evaluation): WriteCommand {
 function closing(tableIds: readonly number[]): WriteCommand {
   const keys = tableIds.map(statisticsKey);
   return {
-    keys: [...keys, ...tableIds.map(lastLoadKey)],
+    keys: [...keys, ...tableIds.map(lastLoadKey), ...tableIds.map(bulkLoadKey)],
     evaluate: ({ values }) => {
       const effects: Effect[] = [];
       const withRows: number[] = [];
@@ -323,6 +326,7 @@ function closing(tableIds: readonly number[]): WriteCommand {
         const hasItems = !wasClosed && readTableStats(record, 0)[0]!.count > 0;
         if (!wasClosed) effects.push({ key: keys[i]!, value: CLOSED_TABLE_RECORD });
         if (values[keys.length + i] !== undefined) effects.push({ key: lastLoadKey(tableId) });
+        if (values[2 * keys.length + i] !== undefined) effects.push({ key: bulkLoadKey(tableId) });
         if (hasItems) effects.push(tableLock(tableId));
         if (wasClosed || hasItems || readDerivedList(record) !== undefined) withRows.push(tableId);
       }

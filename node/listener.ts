@@ -2,6 +2,7 @@
  * Opens and closes the TCP listeners of a node's HTTP servers. It turns OS errors into clear one-line messages, and
  * stops a server without cutting off responses or waiting forever.
  */
+import { once } from "node:events";
 import {
   createServer,
   ServerResponse,
@@ -13,6 +14,7 @@ import {
 import type { AddressInfo, Server as NetServer, Socket } from "node:net";
 import type { Clock } from "../core/clock.js";
 import { StartError } from "../core/start-error.js";
+import { listenOnOtherLoopback } from "./other-loopback.js";
 
 /** The ports that a node's three servers listen on. */
 export interface Ports {
@@ -99,15 +101,18 @@ export function createHttpServer(options: ServerOptions, handle: RequestListener
 }
 
 /** Starts listening and resolves to the bound port. Rejects with StartError if the address cannot be bound. */
-export function listen(server: NetServer, address: ListenAddress): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const onError = (error: NodeJS.ErrnoException) => reject(listenProblem(error, address));
-    server.once("error", onError);
-    server.listen(address.port, address.host, () => {
-      server.off("error", onError);
-      resolve((server.address() as AddressInfo).port);
-    });
+export async function listen(
+  server: NetServer,
+  address: ListenAddress,
+  logger?: { warn(message: string): void },
+): Promise<number> {
+  await once(server.listen(address.port, address.host), "listening").catch((error: NodeJS.ErrnoException) => {
+    throw listenProblem(error, address);
   });
+  const { port } = server.address() as AddressInfo;
+  const warning = await listenOnOtherLoopback(server, address.host);
+  if (warning !== undefined) logger?.warn(warning);
+  return port;
 }
 
 /** Converts a bind error into a StartError with a message for the operator. */

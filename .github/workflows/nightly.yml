@@ -33,6 +33,7 @@ jobs:
             tables,
             indexes,
             dev,
+            import,
             transfer,
             backup,
             handoff,

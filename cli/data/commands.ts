@@ -22,6 +22,10 @@ A vector index is NAME=ATTRIBUTE:DIMENSIONS. These may follow, after commas:
   distance=FUNCTION  cosine (the default), euclidean or dot-product
   hash=NAME:TYPE     every search selects one value of this attribute
   filter=NAME:TYPE   a search can filter by this attribute; repeatable`;
+const IMPORT_FILES = `
+It reads JSON, the AWS CLI's output and request files, CSV and Ion, also with gzip or zstd.
+Name files, folders, an export from DynamoDB or s3://BUCKET/PREFIX, or use standard input.
+A NoSQL Workbench model in place of the table creates and fills all its tables.`;
 
 type Run = (
   options: DataOptions,
@@ -227,11 +231,12 @@ function addSampleCommand(program: Command, run: Run): void {
 
 function addTransferCommands(program: Command, run: Run): void {
   const pathOf = (file: string | undefined): string | undefined => (file === "-" ? undefined : file);
-  const format = (otherwise: string): Option =>
-    new Option("--format <format>", `default: csv for a .csv file, otherwise ${otherwise}`).choices([
+  const format = (byDefault: string, ...more: string[]): Option =>
+    new Option("--format <format>", `default: ${byDefault}`).choices([
       "dynamodb-json",
       "jsonl",
       "csv",
+      ...more,
     ]);
   const timeout = (): Option =>
     durationOption("--timeout", "how long to keep trying when requests fail", { defaultMs: 120_000 });
@@ -253,7 +258,7 @@ function addTransferCommands(program: Command, run: Run): void {
         "after",
         "\nWithout a file, it writes to standard output. Only dynamodb-json keeps all types.",
       )
-      .addOption(format("dynamodb-json"))
+      .addOption(format("csv for a .csv file, otherwise dynamodb-json"))
       .option("--gzip", "compress; the default for a .gz file")
       .addOption(attributesOption())
       .option("--escape-formulas", "in CSV, put ' before text that a spreadsheet would run"),
@@ -263,18 +268,26 @@ function addTransferCommands(program: Command, run: Run): void {
   );
 
   resumable(
-    add(program, "import <table> [file]", "load items from a file, replacing any with the same key", [
+    add(program, "import <table> [files...]", "load items from files, replacing any with the same key", [
       "covey import chat chat.json.gz",
       "covey import chat chat.csv --types likes:N,pinned:BOOL",
+      "covey import chat-copy chat.json.gz --key chat_id:S,message_id:N --dry-run",
       `echo '{"chat_id": "garden", "message_id": 9}' | covey import chat`,
     ])
-      .addHelpText("after", "\nWithout a file, it reads standard input. It unpacks gzip by itself.")
-      .addOption(format("either kind of JSON"))
-      .option("--types <name:type,...>", "in CSV, the columns that are not strings: N, B, BOOL or JSON")
+      .addHelpText("after", IMPORT_FILES)
+      .addOption(format("found from each file's content", "ion"))
+      .option("--key <name:type,...>", "create the table with this key, unless it exists")
+      .option("--dry-run", "read the files and say what would be done, but write nothing")
+      .option("--encoding <name>", "of text that is not UTF-8 or UTF-16, such as windows-1252")
+      .option("--s3-endpoint <url>", "an S3-compatible store other than Amazon's (AWS_ENDPOINT_URL_S3)")
+      .option(
+        "--types <name:type,...>",
+        "in CSV, the columns that are not strings: N, B, BOOL, JSON or DYNAMODB_JSON",
+      )
       .option("--rejects <file>", "where to write bad lines; default: FILE.rejects.jsonl"),
     16,
-  ).action((name: string, file: string | undefined, options: ImportOptions) =>
-    run(options, ({ importItems }, session) => importItems(session, name, pathOf(file), options)),
+  ).action((name: string, files: string[], options: ImportOptions) =>
+    run(options, ({ importItems }, session) => importItems(session, name, files, options)),
   );
 
   add(program, "tail <table>", "print a table's changes as they happen", [

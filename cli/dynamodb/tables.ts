@@ -1,4 +1,5 @@
 /** Lists, creates, changes and empties tables. Every function that sends a request rejects with ApiError if it fails. */
+import type { Projection } from "@aws-sdk/client-dynamodb";
 import { backoffMs } from "../../core/async/backoff.js";
 import {
   ApiError,
@@ -20,10 +21,11 @@ export type StreamView = (typeof STREAM_VIEWS)[number];
 
 const BATCHES_IN_FLIGHT = 8;
 
-/** An index with all attributes. */
 export interface IndexDefinition {
   readonly name: string;
   readonly key: readonly KeyAttribute[];
+  /** Default: all attributes. */
+  readonly projection?: Projection | undefined;
 }
 
 /** A vector index with all attributes. */
@@ -35,7 +37,7 @@ export interface VectorIndexDefinition {
   readonly schema: readonly (KeyAttribute & { readonly role: "HASH" | "INLINE_FILTER" })[];
 }
 
-export interface TableDefinition extends IndexDefinition {
+export interface TableDefinition extends Omit<IndexDefinition, "projection"> {
   readonly globalIndexes?: readonly IndexDefinition[] | undefined;
   readonly localIndexes?: readonly IndexDefinition[] | undefined;
   readonly vectorIndexes?: readonly VectorIndexDefinition[] | undefined;
@@ -288,8 +290,8 @@ export async function until(
   }
 }
 
-function indexInput({ name, key }: IndexDefinition) {
-  return { IndexName: name, KeySchema: keyElements(key), Projection: { ProjectionType: "ALL" as const } };
+function indexInput({ name, key, projection = { ProjectionType: "ALL" } }: IndexDefinition) {
+  return { IndexName: name, KeySchema: keyElements(key), Projection: projection };
 }
 
 function vectorIndexInput({ name, attribute, dimensions, distance, schema }: VectorIndexDefinition) {

@@ -9,7 +9,7 @@ import { IamClient } from "../identities/iam-client.js";
 import { LinkUser, type Grant } from "./link-user.js";
 import { blamePeer, type ClusterOptions } from "./options.js";
 
-/** How long an old key stays valid for the requests that are on their way. */
+/** How long an old key stays valid for requests in flight. */
 const OLD_KEY_MS = 1_000;
 
 type Cluster = Awaited<ReturnType<typeof openCluster>>;

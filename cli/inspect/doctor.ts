@@ -58,7 +58,7 @@ async function clusterOf(node: AdminClient) {
     node.call("topology"),
     node.call("backupStatus"),
   ]);
-  // Until this version there are no global tables, and the node may lack their route.
+  // Older cluster versions have no global tables, and their nodes may not serve /regions.
   if (topology.clusterVersion < CLUSTER_VERSION_0_2) return { nodes, topology, backups };
   // The links stay out of a bundle.
   const { region, nowMs, tables } = await node.call("regions");

@@ -43,7 +43,14 @@ export function topLines(
         .map(nodeRow),
     ],
     [["TABLE", ...traffic, "RCU/S", "WCU/S", "THROTTLED UNITS/S"], ...hot.tables.map(tableRow)],
-    [["TABLE", ...traffic, "PARTITION", "HOT KEY"], ...hot.keys.map(keyRow)],
+    [
+      ["TABLE", ...traffic, "PARTITION", "HOT KEY"],
+      ...hot.keys.map((key) => keyRow(key, String(key.partition))),
+    ],
+    [
+      ["TABLE", ...traffic, "INSIGHTS", "KEY"],
+      ...(hot.insights ?? []).map((key) => keyRow(key, key.throttled ? "throttled" : "accessed")),
+    ],
   ].filter((rows) => rows.length > 1);
   const shown = sections.map((rows) => rows.length - 1);
   const room = rowsMax - summary.length - HEAD_ROWS * sections.length;
@@ -79,13 +86,13 @@ function tableRow(hot: Snapshot["hot"]["tables"][number]): string[] {
   return [hot.table, ...trafficCells(hot), ...units.map(rate)];
 }
 
-function keyRow(hot: HotKey): string[] {
+function keyRow(hot: Omit<HotKey, "partition">, detail: string): string[] {
   const text = hot.key?.map(({ name, value }) => `${name}=${Object.values(value).join("")}`).join(", ");
   const key = text === undefined ? "(hidden: needs dynamodb:Scan)" : text;
   return [
     hot.index === undefined ? hot.table : `${hot.table}/${hot.index}`,
     ...trafficCells(hot),
-    String(hot.partition),
+    detail,
     key.length > KEY_LENGTH_MAX ? `${key.slice(0, KEY_LENGTH_MAX - 1)}…` : key,
   ];
 }

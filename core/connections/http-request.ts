@@ -17,7 +17,7 @@ const WORDS = /[\w-]{4,}/g;
 export const NOT_CONNECTED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|EHOSTUNREACH|ENETUNREACH|ConnectTimeout)$/;
 export const UNTRUSTED = /CERT|UNABLE_TO_VERIFY/;
 
-/** Whether a request that failed with this socket error code cannot have reached the server. */
+/** True if this socket error code means that the request never reached the server. */
 export function wasNeverSent(code: string): boolean {
   return NOT_CONNECTED.test(code) || UNTRUSTED.test(code) || code === "EPROTO";
 }

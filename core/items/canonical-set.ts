@@ -4,7 +4,7 @@
  */
 import { compareBase64 } from "./base64.js";
 import { compareNumbers } from "./decimal.js";
-import { validationError } from "../errors.js";
+import { CoveyError } from "../errors.js";
 import { compareStrings } from "./value-comparison.js";
 
 export type SetType = "SS" | "NS" | "BS";
@@ -15,11 +15,23 @@ const ORDERS: Readonly<Record<SetType, (a: string, b: string) => number>> = {
   BS: compareBase64,
 };
 
+/** Keeps the members in request order, for the operations that word this error differently. */
+export class DuplicateMembersError extends CoveyError {
+  readonly type: SetType;
+  readonly members: readonly string[];
+
+  constructor(type: SetType, members: readonly string[]) {
+    super("ValidationException", duplicatesMessage(type, members));
+    this.type = type;
+    this.members = members;
+  }
+}
+
 /** Sorts canonical members in place. Throws ValidationException if there are duplicates. */
 export function sortSet(type: SetType, members: string[]): void {
   const compare = ORDERS[type];
   if (isAscending(members, compare)) return;
-  if (new Set(members).size < members.length) throw duplicates(type, members);
+  if (new Set(members).size < members.length) throw new DuplicateMembersError(type, members);
   members.sort(compare);
 }
 
@@ -34,10 +46,10 @@ function isAscending(members: readonly string[], compare: (a: string, b: string)
 }
 
 /**
- * Creates the error for a set with duplicates. As in DynamoDB's message, the members before the first duplicate are
+ * Returns the message for a set with duplicates. As in DynamoDB, the members before the first duplicate are
  * listed in sorted order, and the rest in request order.
  */
-function duplicates(type: SetType, members: readonly string[]): Error {
+function duplicatesMessage(type: SetType, members: readonly string[]): string {
   const seen = new Set<string>();
   const repetition = members.findIndex((member) => seen.size === seen.add(member).size);
   const listed = [...members.slice(0, repetition).sort(ORDERS[type]), ...members.slice(repetition)];
@@ -47,7 +59,5 @@ function duplicates(type: SetType, members: readonly string[]): Error {
     BS: ` [${quoted.join(",")}]of type BS`,
     NS: "",
   }[type];
-  return validationError(
-    `One or more parameter values were invalid: Input collection${collection} contains duplicates.`,
-  );
+  return `One or more parameter values were invalid: Input collection${collection} contains duplicates.`;
 }

@@ -6,6 +6,8 @@ import { CoveyError } from "../errors.js";
 
 /** Budget for one page, one write, or all the writes of a batch or transaction combined. */
 export const REQUEST_WORK_MAX = 24_000_000;
+export const REQUEST_WORK_EXCEEDED =
+  "The expressions of this request need too much work to evaluate; compare fewer large values, or split the request";
 
 /**
  * Budget for parsing items and evaluating expressions in one partition of a transaction. That work cannot be paused.
@@ -95,9 +97,7 @@ export class WorkBudget {
   spend(units: number): void {
     this.spent += units;
     if (this.spent > this.#max) {
-      throw new WorkExceededError(
-        "The expressions of this request need too much work to evaluate; compare fewer large values, or split the request",
-      );
+      throw new WorkExceededError(REQUEST_WORK_EXCEEDED);
     }
     this.#transaction?.spend(units);
   }

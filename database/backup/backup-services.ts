@@ -19,7 +19,14 @@ import { Archives } from "./records/archives.js";
 import { Backups } from "./records/backups.js";
 import { BulkJobs } from "../jobs/bulk/bulk-jobs.js";
 import { EXPORTS, type ExportState } from "./records/exports.js";
-import { IMPORTS, RESTORES, type ImportState, type RestoreState } from "./records/load-jobs.js";
+import {
+  BULK_LOADS,
+  IMPORTS,
+  RESTORES,
+  type BulkLoadState,
+  type ImportState,
+  type RestoreState,
+} from "./records/load-jobs.js";
 import type { Now } from "./records/uncertain-times.js";
 import { Verifications } from "./records/verifications.js";
 import { OtherClusters } from "./records/other-clusters.js";
@@ -72,6 +79,7 @@ export interface BackupServices extends BackupDependencies {
   readonly verifications: Verifications;
   readonly restores: BulkJobs<RestoreState>;
   readonly imports: BulkJobs<ImportState>;
+  readonly bulkLoads: BulkJobs<BulkLoadState>;
   readonly others: OtherClusters;
 }
 
@@ -112,6 +120,7 @@ export function createBackupServices(dependencies: BackupDependencies, parts: Da
     archiver,
     restores: new BulkJobs(RESTORES, context),
     imports: new BulkJobs(IMPORTS, context),
+    bulkLoads: new BulkJobs(BULK_LOADS, context),
     garbage: new Garbage(context, archiver.rounds),
     backups,
     exports: new BulkJobs(EXPORTS, context),

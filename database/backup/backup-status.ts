@@ -8,7 +8,7 @@ import type { Gap } from "./records/archives.js";
 import { createdAtMsOf, parseBackupArn, pinNameOf, type BackupRecord } from "./records/backup-record.js";
 import { CANCELLED, type BulkJob } from "../jobs/bulk/bulk-jobs.js";
 
-export const JOB_KINDS = ["backup", "restore", "import", "export", "verification"] as const;
+export const JOB_KINDS = ["backup", "restore", "import", "export", "verification", "bulk-load"] as const;
 /** A failure is reported for this long. */
 const FAILURE_MS = 24 * 3_600_000;
 
@@ -184,7 +184,7 @@ export class BackupStatus {
 
   #bulkJobs(): { readonly running: RunningJob[]; readonly failed: FailedJob[] } {
     if (this.#jobs !== undefined) return this.#jobs;
-    const { restores, imports, exports, verifications } = this.#backup;
+    const { restores, imports, bulkLoads, exports, verifications } = this.#backup;
     const jobs = { running: [] as RunningJob[], failed: [] as FailedJob[] };
     const add = (kind: JobSummary["kind"], table: string, job: BulkJob): void => {
       const { id, startedAtMs, endedAtMs, fraction, itemCount, failure } = job;
@@ -201,6 +201,7 @@ export class BackupStatus {
     };
     for (const job of restores.list()) add("restore", job.state.tableName, job);
     for (const job of imports.list()) add("import", job.state.tableName, job);
+    for (const job of bulkLoads.list()) add("bulk-load", job.state.tableName, job);
     for (const job of exports.list()) add("export", tableNameOf(job.state.tableArn), job);
     for (const job of verifications.jobs.list()) {
       const { target } = job.state;

@@ -4,6 +4,7 @@
  * Background jobs do not come through here, and so are free.
  */
 import { errorForRetriedWrite, type CoveyError } from "../../core/errors.js";
+import type { AttributeValue, Item } from "../../core/items/attribute-value.js";
 import type { DatabaseConfig } from "../database-config.js";
 import type { RequestContext } from "../database.js";
 import { totalUnits, type Consumption } from "../responses/capacity.js";
@@ -21,6 +22,9 @@ export interface Access {
   readonly index?: TableIndex | undefined;
   /** What it pays on admission. If it fails and is never charged, that is its cost. */
   readonly units: number;
+  /** The item or its key, or else the partition keys of a page. Contributor Insights show them if they are refused (H5). */
+  readonly item?: Item | undefined;
+  readonly partitionKeys?: readonly (readonly AttributeValue[])[] | undefined;
 }
 
 export class Capacity {
@@ -104,7 +108,7 @@ export class Capacity {
   }
 
   #refusal(access: Access): Limit | undefined {
-    const { direction, table, units } = access;
+    const { direction, table, index, units, item, partitionKeys = [] } = access;
     // Which indexes a write changes is not known yet, so any index in debt refuses it.
     const limit = this.limitsOf(table, direction).find(
       (one) => (direction === "write" || isPaidBy(one, access)) && !this.#grants.admits(one),
@@ -113,6 +117,8 @@ export class Capacity {
     this.#grants.record("refuse", limit, units);
     this.#meter.throttled(table.name, limit.index?.name, direction, units);
     this.#traffic.countUnits("throttledUnits", table, units);
+    for (const key of item === undefined ? partitionKeys : [[item[table.key.partition.name]!]])
+      this.#traffic.countInsight(`${direction}s`, table, index, key, true);
     return limit;
   }
 }

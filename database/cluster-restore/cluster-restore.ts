@@ -203,7 +203,8 @@ export class ClusterRestore {
   }
 
   #run(operation: string, input: object): Promise<unknown> {
-    return this.#database.execute(operation, input, {});
+    // There may be thousands of tables, so UpdateContinuousBackups must not wait for the first copy of each.
+    return this.#database.execute(operation, input, { shouldStop: () => true });
   }
 }
 

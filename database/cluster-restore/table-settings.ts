@@ -1,9 +1,15 @@
 /** The settings that a restored table does not get from its backup, and how to give them back after the loss of a cluster. */
 import type { BackedUpTable } from "../backup/records/backup-record.js";
 import { newPolicy } from "../operations/policies/policy-members.js";
-import { derivedDataOf, enabledStream, liveExpiry, type TableStream } from "../tables/derived-data.js";
+import {
+  derivedDataOf,
+  enabledStream,
+  secondaryIndexesOf,
+  liveExpiry,
+  type TableStream,
+} from "../tables/derived-data.js";
 import type { TableCatalog } from "../tables/table-catalog.js";
-import { TABLE_POLICY } from "../tables/table-definition.js";
+import { enabledInsights, TABLE_POLICY } from "../tables/table-definition.js";
 import { streamLabel } from "../tables/table-description.js";
 
 export interface SettingTarget {
@@ -74,6 +80,19 @@ export const TABLE_SETTINGS: readonly TableSetting[] = [
       }),
   },
   {
+    name: "Contributor Insights",
+    isMissing: (old, table) => missingInsights(old, table).length > 0,
+    restore: async ({ old, table, run }) => {
+      for (const { index, insights } of missingInsights(old, table))
+        await run("UpdateContributorInsights", {
+          TableName: old.name,
+          IndexName: index?.name,
+          ContributorInsightsAction: "ENABLE",
+          ContributorInsightsMode: insights.mode,
+        });
+    },
+  },
+  {
     name: "TTL",
     isMissing: lacks(ttlOf),
     restore: ({ old, run }) =>
@@ -90,6 +109,18 @@ function lacks(settingOf: (table: BackedUpTable) => unknown): TableSetting["isMi
 
 function missingTags(old: BackedUpTable, table: BackedUpTable | undefined): BackedUpTable["tags"] {
   return old.tags.filter(({ Key }) => !table?.tags.some((tag) => tag.Key === Key));
+}
+
+function missingInsights(
+  old: BackedUpTable,
+  table: BackedUpTable | undefined,
+): ReturnType<typeof enabledInsights> {
+  return enabledInsights(old).filter(({ index }) => {
+    if (table === undefined) return true;
+    // A table that is restored to an earlier time may lack the index.
+    const target = index ? secondaryIndexesOf(table).find(({ name }) => name === index.name) : table;
+    return target !== undefined && target.insights === undefined;
+  });
 }
 
 function streamOf(table: BackedUpTable): TableStream | undefined {

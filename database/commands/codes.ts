@@ -24,6 +24,7 @@ export const WriteCode = uniqueCodes({
   merge: 18,
   advance: 19,
   collect: 20,
+  bulkPut: 21,
 });
 export type WriteCode = (typeof WriteCode)[keyof typeof WriteCode];
 

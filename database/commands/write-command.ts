@@ -11,12 +11,14 @@
  *     reseal               see reseal-command.ts
  *     mark                 see change-commands.ts
  *     load                 see load-command.ts
+ *     bulkPut              see bulk-put-command.ts
  *     split, sweepHalf     see split-commands.ts
  *     merge, advance, collect  see global-commands.ts
  *     transaction          see transaction-command.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
 import { statisticsKey } from "../records/record-key.js";
+import { encodeBulkPut, readBulkPut, type BulkPutCommand } from "./bulk-put-command.js";
 import {
   encodeAdopt,
   encodeBackfill,
@@ -73,6 +75,7 @@ export type DatabaseCommand =
   | AdoptCommand
   | BackfillCommand
   | LoadCommand
+  | BulkPutCommand
   | ResealCommand
   | MarkCommand
   | SplitCommand
@@ -110,6 +113,8 @@ export function encodeCommand(command: DatabaseCommand): Uint8Array {
       return encodeBackfill(command);
     case "load":
       return encodeLoad(command);
+    case "bulkPut":
+      return encodeBulkPut(command);
     case "reseal":
       return encodeReseal(command);
     case "mark":
@@ -156,6 +161,8 @@ export function decodeCommand(bytes: Uint8Array): DatabaseCommand {
       return readBackfill(reader);
     case WriteCode.load:
       return readLoad(reader);
+    case WriteCode.bulkPut:
+      return readBulkPut(reader);
     case WriteCode.reseal:
       return readReseal(reader);
     case WriteCode.mark:

@@ -1,4 +1,4 @@
-/** How a global table's definition changes. These functions only compute; `Regions.change` commits their results. */
+/** Pure functions that update a global table's definition. `Regions.change` commits the result. */
 import { createHash } from "node:crypto";
 import type { Epoch } from "../../core/ids.js";
 import {

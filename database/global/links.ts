@@ -225,7 +225,7 @@ export class Links implements WrappedKeys {
   }
 }
 
-/** Makes text from another region fit for logs and terminals. */
+/** Truncates text from another region and strips control characters, for logs and terminals. */
 export function printable(text: string): string {
   return abridged(text, QUOTED_LENGTH_MAX).replaceAll(/\p{Cc}/gu, " ");
 }

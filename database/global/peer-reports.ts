@@ -10,7 +10,7 @@ import type { Region } from "../tables/shared-record.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { peersOf, type GlobalTable } from "./global-table.js";
 
-/** A watermark holds only in the pass in which it was made (G10, G13). */
+/** A watermark is valid only for the pass that produced it (G10, G13). */
 const watermark = z.object({ timeMs: z.number(), pass: z.number() });
 
 const reportSchema = z.looseObject({
@@ -18,7 +18,7 @@ const reportSchema = z.looseObject({
   sent: watermark.optional(),
   /** This region has every write that the peer acknowledged before this time, by the peer's clock. */
   received: watermark.optional(),
-  /** Whether `sent` is from after this region began to leave, and so covers all its writes (G15). */
+  /** True if `sent` was taken after this region stopped accepting writes, so it covers all of them (G15). */
   isFinal: z.boolean().optional(),
   /** Whether the peer has heard that this region has left (G15). */
   knowsRemoval: z.boolean().optional(),

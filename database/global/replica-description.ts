@@ -26,7 +26,7 @@ export function replicaStatusOf({ state }: Region): "CREATING" | "ACTIVE" | "DEL
   ];
 }
 
-/** Says why nothing can be sent to the peer, if that is so. */
+/** Returns the reason why replication to the peer is blocked, if any. */
 export function problemWith(regions: Regions, table: GlobalTable, peer: Region): string | undefined {
   return table.derived.global.gaps.includes(peer.id)
     ? describeGap(peer, selfOf(table))

@@ -108,7 +108,7 @@ export async function receiveSync(
 ): Promise<SyncReply> {
   const { SourceId, TargetId, Watermark, Frozen = false } = request;
   const record = parseSharedRecord(request);
-  // A region that is on its own speaks only for itself. Its operator may have removed regions that still have each other.
+  // An isolated region reports only its own removal. The regions that its operator removed may still replicate with each other.
   const alone = isGlobal(found) && peersOf(found).length === 0 ? [selfOf(found)] : [];
   const gone = [...alone, ...(found?.derived?.formerRegions ?? [])].find(({ id }) => id === TargetId);
   if (gone !== undefined)
@@ -160,7 +160,7 @@ export function replicaFor(
   );
 }
 
-/** Throws ValidationException unless the request's id belongs to the region that its key speaks for (G18). */
+/** Throws ValidationException unless the request's id belongs to the region that its access key is authorized for (G18). */
 export function senderOf(
   record: SharedRecord,
   { SourceId, SourceRegion }: Pick<ReplicaMembers, "SourceId"> & LinkMembers,

@@ -21,7 +21,7 @@ interface Goal {
   readonly newestLock: number;
   /** The key that the cursor must reach. It is read once those transactions have ended. */
   head?: Uint8Array;
-  /** The cursor at the last poll, and the monotonic time since which it has stood there. */
+  /** The cursor at the last poll, and the monotonic time at which it last moved. */
   cursor?: { readonly sent: Uint8Array; readonly sinceMs: number };
   isReached?: boolean;
 }
@@ -72,7 +72,7 @@ export class Wait {
     return false;
   }
 
-  /** Says so if a partition's cursor has stood still for a minute. */
+  /** Returns a message if a partition's cursor has not moved for a minute. */
   problem(): string | undefined {
     const {
       options: { clock, partitions },

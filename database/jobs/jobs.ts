@@ -13,6 +13,7 @@ import { ArchiveGarbage } from "./archive/archive-garbage.js";
 import { ArchiveKeeper } from "./archive/archive-keeper.js";
 import { ArchiveRounds } from "./archive/archive-rounds.js";
 import { BacklogBound, type BacklogBoundOptions } from "./archive/backlog-bound.js";
+import { bulkLoadWork } from "./bulk-load/bulk-load.js";
 import { BulkJobDriver } from "./bulk/bulk-job-driver.js";
 import { exportWork } from "./backup/export.js";
 import { importWork } from "./backup/import.js";
@@ -104,6 +105,7 @@ export class Jobs {
     this.#bulkDrivers = [
       this.#add(new BulkJobDriver(restoreWork({ ...options, sweepTable }), options)),
       this.#add(new BulkJobDriver(importWork({ ...options, sweepTable }), options)),
+      this.#add(new BulkJobDriver(bulkLoadWork(options), options)),
       this.#add(new BulkJobDriver(exportWork(options), options)),
       this.#add(new BulkJobDriver(verificationWork(options), options)),
     ];
@@ -151,7 +153,7 @@ export class Jobs {
   }
 
   /**
-   * Cancels a running restore, import, export, verification or backup, without using the object store. Rejects with
+   * Cancels a running restore, import, bulk load, export, verification or backup, without using the object store. Rejects with
    * ResourceNotFoundException if none has this id.
    */
   async cancel(id: string): Promise<void> {

@@ -15,7 +15,7 @@ import { tableNameOf } from "../validation/table-name.js";
 import type { Operation, Services } from "./operation.js";
 import { tableNameOfArn } from "./resource-arn.js";
 
-/** Any JSON object that can be written again. */
+/** Any JSON object that can be serialized again. */
 const responseSchema = z.looseObject({}).transform((response, context) => {
   try {
     return jsonResponse(response);

@@ -1,4 +1,8 @@
 /** All operations that Covey supports. */
+import { cancelBulkOperation } from "./bulk-loads/cancel-bulk-operation.js";
+import { describeBulkOperation } from "./bulk-loads/describe-bulk-operation.js";
+import { listBulkOperations } from "./bulk-loads/list-bulk-operations.js";
+import { startBulkPutItems } from "./bulk-loads/start-bulk-put-items.js";
 import { checkLink } from "./regions/check-link.js";
 import { createReplica } from "./regions/create-replica.js";
 import { forwardRequest } from "./regions/forward-request.js";
@@ -9,6 +13,11 @@ import { batchExecuteStatement } from "./statements/batch-execute-statement.js";
 import { batchGetItem } from "./items/batch-get-item.js";
 import { batchWriteItem } from "./items/batch-write-item.js";
 import { createBackup } from "./backups/create-backup.js";
+import {
+  describeContributorInsights,
+  listContributorInsights,
+  updateContributorInsights,
+} from "./tables/contributor-insights.js";
 import { createTable } from "./tables/create-table.js";
 import { deleteBackup } from "./backups/delete-backup.js";
 import { deleteItem } from "./items/delete-item.js";
@@ -59,6 +68,7 @@ export const OPERATIONS: readonly Operation[] = [
   batchExecuteStatement,
   batchGetItem,
   batchWriteItem,
+  cancelBulkOperation,
   createBackup,
   createTable,
   deleteBackup,
@@ -66,7 +76,9 @@ export const OPERATIONS: readonly Operation[] = [
   deleteResourcePolicy,
   deleteTable,
   describeBackup,
+  describeBulkOperation,
   describeContinuousBackups,
+  describeContributorInsights,
   describeEndpoints,
   describeExport,
   describeImport,
@@ -82,9 +94,11 @@ export const OPERATIONS: readonly Operation[] = [
   getResourcePolicy,
   getShardIterator,
   importTable,
+  listContributorInsights,
   listExports,
   listImports,
   listBackups,
+  listBulkOperations,
   listStreams,
   listTables,
   listTagsOfResource,
@@ -95,11 +109,13 @@ export const OPERATIONS: readonly Operation[] = [
   restoreTableToPointInTime,
   scan,
   searchVectors,
+  startBulkPutItems,
   tagResource,
   transactGetItems,
   transactWriteItems,
   untagResource,
   updateContinuousBackups,
+  updateContributorInsights,
   updateItem,
   updateTable,
   updateTimeToLive,

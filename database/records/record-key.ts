@@ -6,6 +6,7 @@
  *     item collection  kind  table(4) 0         token(4) partition-key
  *     statistics       kind  "statistics/" table(4)
  *     last load        kind  "load/" table(4)
+ *     bulk load        kind  "bulk/" table(4)
  *
  * The token comes before the key values so that token ranges can be scanned in parallel. The partition key is
  * length-prefixed, since it is only compared for equality. Sort keys preserve order: the last one is stored as is, and
@@ -21,6 +22,7 @@ const INDEX_AT = 5;
 export const ITEM_TOKEN_AT = 5;
 export const LOCAL_INDEX_TOKEN_AT = 6;
 const STATISTICS_NAME = Buffer.from("statistics/", "latin1");
+const BULK_LOAD_NAME = Buffer.from("bulk/", "latin1");
 const LOAD_NAME = Buffer.from("load/", "latin1");
 
 /** The rows of a table, or of one of its indexes. */
@@ -121,6 +123,11 @@ export function statisticsKey(tableId: number): Uint8Array {
 /** Returns the key of the row that holds the term and sequence of a table's last load (B17). */
 export function lastLoadKey(tableId: number): Uint8Array {
   return new KeyWriter().byte(RecordKind.meta).raw(LOAD_NAME).uint32(tableId).key();
+}
+
+/** Returns the key of the row that holds the progress of a table's latest bulk load in this partition (B24). */
+export function bulkLoadKey(tableId: number): Uint8Array {
+  return new KeyWriter().byte(RecordKind.meta).raw(BULK_LOAD_NAME).uint32(tableId).key();
 }
 
 /** Returns the key prefix of a collection's rows. */

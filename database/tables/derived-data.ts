@@ -5,7 +5,13 @@
 import { CoveyError } from "../../core/errors.js";
 import type { Epoch } from "../../core/ids.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
-import type { OnDemandThroughput, ProjectionType, Throughput, WarmThroughput } from "./index-settings.js";
+import type {
+  Insights,
+  OnDemandThroughput,
+  ProjectionType,
+  Throughput,
+  WarmThroughput,
+} from "./index-settings.js";
 import type { Region, SharedRecord } from "./shared-record.js";
 
 /** Lower ids are reserved for local indexes, so an id identifies an index of either kind. */
@@ -43,6 +49,7 @@ export interface GlobalIndex {
   readonly onDemandThroughput?: OnDemandThroughput | undefined;
   /** The recorded value, if any. `warmThroughputOf` returns the value that DescribeTable shows. */
   readonly warmThroughput?: WarmThroughput;
+  readonly insights?: Insights;
   /** Present in a vector index, which is a global index whose rows hold vectors and are read by SearchVectors (V1). */
   readonly vector?: VectorSettings;
 }

@@ -43,7 +43,10 @@ export function checkedTable(
   table: TableDefinition,
   { operationId, retry }: Pick<WriteOptions, "operationId" | "retry">,
 ): TableDefinition {
-  if (retry !== true || operationId === undefined) return table;
+  return retry !== true || operationId === undefined ? table : withoutGlobalIndexes(table);
+}
+
+export function withoutGlobalIndexes(table: TableDefinition): TableDefinition {
   const { derived, ...others } = table;
   return derived === undefined ? table : others;
 }

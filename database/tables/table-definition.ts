@@ -2,7 +2,13 @@
 import type { TableKeyring } from "../../access/sealing/table-keyring.js";
 import { globalOf, isVectorIndex, type DerivedData, type GlobalIndex } from "./derived-data.js";
 import type { KeyAttribute, KeySchema } from "../expressions/expressions.js";
-import type { OnDemandThroughput, ProjectionType, Throughput, WarmThroughput } from "./index-settings.js";
+import type {
+  Insights,
+  OnDemandThroughput,
+  ProjectionType,
+  Throughput,
+  WarmThroughput,
+} from "./index-settings.js";
 
 export type BillingMode = "PROVISIONED" | "PAY_PER_REQUEST";
 
@@ -77,9 +83,10 @@ export interface TableDefinition {
    * The throughput before the UpdateTable that created `atRevision`. The response to that request shows it.
    */
   readonly replacedThroughput?: Throughput & { readonly atRevision: number };
-  readonly onDemandThroughput?: OnDemandThroughput;
+  readonly onDemandThroughput?: OnDemandThroughput | undefined;
   /** The recorded value, if any. `warmThroughputOf` returns the value that DescribeTable shows. */
   readonly warmThroughput?: WarmThroughput;
+  readonly insights?: Insights;
   /** Absent until a client sets it. */
   readonly tableClass?: string;
   readonly deletionProtection: boolean;
@@ -180,4 +187,15 @@ export function forBackup({
   if (definition.derived === undefined) return definition;
   const { global: _global, formerRegions: _former, ...derived } = definition.derived;
   return { ...definition, derived };
+}
+
+/** Returns the Contributor Insights that are enabled: the table's first, then those of its indexes by name. */
+export function enabledInsights(
+  table: Pick<TableProperties, "insights" | "derived">,
+): { index: GlobalIndex | undefined; insights: Insights }[] {
+  const indexes = table.derived?.globalIndexes.toSorted((a, b) => (a.name < b.name ? -1 : 1)) ?? [];
+  return [undefined, ...indexes].flatMap((index) => {
+    const { insights } = index ?? table;
+    return insights?.isEnabled === true && index?.state !== "closing" ? { index, insights } : [];
+  });
 }

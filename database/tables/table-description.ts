@@ -25,6 +25,9 @@ import {
   type TableStatus,
 } from "./table-definition.js";
 
+/** Stands for the key that AWS manages. No KMS has it: the cluster keeps the real keys. */
+const MANAGED_KEY_ID = "00000000-0000-0000-0000-000000000000";
+
 export function tableArn(config: DatabaseConfig, name: string): string {
   return `arn:aws:dynamodb:${config.region}:${config.accountId}:table/${name}`;
 }
@@ -38,19 +41,26 @@ export function streamArn(config: DatabaseConfig, tableName: string, stream: Tab
   return `${tableArn(config, tableName)}/stream/${streamLabel(stream)}`;
 }
 
+/** The members of a CreateTable or UpdateTable request that its response echoes. */
+interface Asked {
+  readonly OnDemandThroughput?: object;
+  readonly WarmThroughput?: object;
+}
+
 /**
  * Builds a TableDescription. `stats` is keyed by index id, with 0 for the table; missing entries are reported as
- * empty.
+ * empty. `asked` is keyed by index name, with "" for the table.
  */
 export function describeTable(
   config: DatabaseConfig,
   table: TableProperties,
   status: TableStatus,
   stats: ReadonlyMap<number, ItemStats> = new Map(),
+  asked?: ReadonlyMap<string, Asked>,
 ): object {
   const arn = tableArn(config, table.name);
   const throughput = shownThroughput(table, table, status);
-  const indexes: IndexContext = { table, status, arn, stats };
+  const indexes: IndexContext = { table, status, arn, stats, asked };
   const [globalIndexes, vectorIndexes] = [secondaryIndexesOf(table), vectorIndexesOf(table)];
   return {
     AttributeDefinitions: usedAttributes(table).map(({ name, type }) => ({
@@ -66,8 +76,8 @@ export function describeTable(
     ItemCount: stats.get(0)?.count ?? 0,
     TableArn: arn,
     TableId: table.uuid,
-    ...describeBilling(table),
-    WarmThroughput: describeWarmThroughput(table, table),
+    ...describeBilling(table, status),
+    ...describeWarmThroughput(indexes, table, asked?.get("")),
     ...(table.localIndexes.length > 0 && {
       LocalSecondaryIndexes: table.localIndexes.map((index) => describeLocalIndex(index, indexes)),
     }),
@@ -82,7 +92,7 @@ export function describeTable(
     ...describeEncryption(config, table),
     ...(table.tableClass !== undefined && { TableClassSummary: { TableClass: table.tableClass } }),
     DeletionProtectionEnabled: table.deletionProtection,
-    ...describeOnDemandThroughput(table.onDemandThroughput),
+    ...describeOnDemandThroughput(table.onDemandThroughput, asked?.get("")),
   };
 }
 
@@ -95,27 +105,44 @@ function shownThroughput(
   return status === "UPDATING" && replaced?.atRevision === table.revision ? replaced : throughput;
 }
 
-function describeOnDemandThroughput(throughput: OnDemandThroughput | undefined): object {
-  if (throughput === undefined) return {};
-  return {
-    OnDemandThroughput: {
-      MaxReadRequestUnits: throughput.readUnits,
-      MaxWriteRequestUnits: throughput.writeUnits,
-    },
+/** A removed limit appears, as -1, only in the response to its removal. */
+function describeOnDemandThroughput(throughput: OnDemandThroughput | undefined, asked: Asked = {}): object {
+  const { readUnits = 0, writeUnits = 0 } = throughput ?? {};
+  const limits = {
+    ...asked.OnDemandThroughput,
+    ...(readUnits > 0 && { MaxReadRequestUnits: readUnits }),
+    ...(writeUnits > 0 && { MaxWriteRequestUnits: writeUnits }),
   };
+  return Object.keys(limits).length === 0 ? {} : { OnDemandThroughput: limits };
 }
 
-function describeWarmThroughput({ billingMode }: TableProperties, capacity: Capacity): object {
-  const { readUnits, writeUnits } = warmThroughputOf(capacity, billingMode === "PAY_PER_REQUEST");
-  return { ReadUnitsPerSecond: readUnits, WriteUnitsPerSecond: writeUnits, Status: "ACTIVE" };
+/** While a table is CREATING, it shows only a warm throughput that was asked for. */
+function describeWarmThroughput(
+  { table, status }: IndexContext,
+  capacity: Capacity,
+  asked: Asked = {},
+): object {
+  const isOnDemand = table.billingMode === "PAY_PER_REQUEST";
+  const { readUnits, writeUnits } = warmThroughputOf(capacity, isOnDemand);
+  const initial = warmThroughputOf({ throughput: capacity.throughput }, isOnDemand);
+  const isRaised = readUnits > initial.readUnits || writeUnits > initial.writeUnits;
+  const isUpdating = asked.WarmThroughput !== undefined || (status === "CREATING" && isRaised);
+  if (status === "CREATING" && !isUpdating) return {};
+  const Status = isUpdating ? "UPDATING" : "ACTIVE";
+  return { WarmThroughput: { ReadUnitsPerSecond: readUnits, WriteUnitsPerSecond: writeUnits, Status } };
 }
 
 function describeEncryption(config: DatabaseConfig, { describedEncryption }: TableProperties): object {
   if (describedEncryption?.isEnabled !== true) return {};
-  const { kmsKeyId: id } = describedEncryption;
-  const type =
-    id === undefined ? { SSEType: "AES256" } : { SSEType: "KMS", KMSMasterKeyArn: kmsKeyArn(config, id) };
-  return { SSEDescription: { Status: "ENABLED", ...type } };
+  const KMSMasterKeyArn = kmsKeyArn(config, describedEncryption.kmsKeyId ?? MANAGED_KEY_ID);
+  return { SSEDescription: { Status: "ENABLED", SSEType: "KMS", KMSMasterKeyArn } };
+}
+
+/** Whether a key id, alias or ARN names the key that a table gets if its request names none. */
+export function isManagedKey(config: DatabaseConfig, id: string): boolean {
+  return ["alias/aws/dynamodb", MANAGED_KEY_ID].some(
+    (one) => kmsKeyArn(config, one) === kmsKeyArn(config, id),
+  );
 }
 
 /** Converts a key id, alias or ARN to an ARN. There is no KMS to resolve an alias, so it gets its own ARN. */
@@ -139,12 +166,12 @@ function describeThroughput(throughput: Throughput): object {
 }
 
 /** Describes the billing mode, which is reported only if the table is or was on-demand. */
-function describeBilling(table: TableProperties): object {
+function describeBilling(table: TableProperties, status: TableStatus): object {
   if (table.onDemandSinceMs === undefined) return {};
   return {
     BillingModeSummary: {
       BillingMode: table.billingMode,
-      LastUpdateToPayPerRequestDateTime: seconds(table.onDemandSinceMs),
+      ...(status !== "CREATING" && { LastUpdateToPayPerRequestDateTime: seconds(table.onDemandSinceMs) }),
     },
   };
 }
@@ -166,7 +193,7 @@ function describeRestore(
   config: DatabaseConfig,
   { restoredFrom, isLoading = false }: TableProperties,
 ): object {
-  if (restoredFrom === undefined) return {};
+  if (restoredFrom === undefined || !isLoading) return {};
   const { tableName, backupId, atMs } = restoredFrom;
   const arn = tableArn(config, tableName);
   return {
@@ -174,7 +201,7 @@ function describeRestore(
       ...(backupId !== undefined && { SourceBackupArn: `${arn}/backup/${backupId}` }),
       SourceTableArn: arn,
       RestoreDateTime: seconds(atMs),
-      RestoreInProgress: isLoading,
+      RestoreInProgress: true,
     },
   };
 }
@@ -186,6 +213,7 @@ interface IndexContext {
   /** The table's ARN. */
   readonly arn: string;
   readonly stats: ReadonlyMap<number, ItemStats>;
+  readonly asked: ReadonlyMap<string, Asked> | undefined;
 }
 
 function describeLocalIndex(index: LocalIndex, { table, arn, stats }: IndexContext): object {
@@ -195,7 +223,9 @@ function describeLocalIndex(index: LocalIndex, { table, arn, stats }: IndexConte
   };
 }
 
-function describeGlobalIndex(index: GlobalIndex, { table, status, arn, stats }: IndexContext): object {
+function describeGlobalIndex(index: GlobalIndex, context: IndexContext): object {
+  const { table, status, arn, stats } = context;
+  const asked = context.asked?.get(index.name);
   const throughput = shownThroughput(table, index, status);
   return {
     ...describeIndexSchema(table, index),
@@ -203,8 +233,8 @@ function describeGlobalIndex(index: GlobalIndex, { table, status, arn, stats }: 
     ...(index.state === "building" && { Backfilling: index.backfilling === true }),
     ProvisionedThroughput: describeThroughput(throughput),
     ...describeStats(index, arn, stats),
-    ...describeOnDemandThroughput(index.onDemandThroughput),
-    WarmThroughput: describeWarmThroughput(table, index),
+    ...describeOnDemandThroughput(index.onDemandThroughput, asked),
+    ...describeWarmThroughput(context, index, asked),
   };
 }
 

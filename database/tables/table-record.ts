@@ -8,6 +8,7 @@ import type { StoredKeys } from "../../access/sealing/table-keyring.js";
 import { abridged } from "../../core/errors.js";
 import { NUMBER_BYTES, parseRecord, type SystemRecord } from "../../replication/system-group/system-group.js";
 import { DISTANCE_FUNCTIONS } from "./derived-data.js";
+import { INSIGHTS_MODES } from "./index-settings.js";
 import { regionSchema, sharedRecordSchema } from "./shared-record.js";
 import type { DeletedTable, TableDefinition, TableProperties } from "./table-definition.js";
 
@@ -41,6 +42,9 @@ const capacity = {
   onDemandThroughput: units.exactOptional(),
   warmThroughput: units.exactOptional(),
 };
+const insights = z
+  .looseObject({ isEnabled: z.boolean(), mode: z.enum(INSIGHTS_MODES), changedAtMs: z.number() })
+  .exactOptional();
 const index = z.looseObject({
   id: z.number(),
   name: z.string(),
@@ -69,6 +73,7 @@ const derived = z.looseObject({
         })
         .exactOptional(),
       ...capacity,
+      insights,
     }),
   ),
   streams: z.array(
@@ -127,6 +132,7 @@ const propertiesSchema = z.looseObject({
   billingMode: z.enum(["PROVISIONED", "PAY_PER_REQUEST"]),
   onDemandSinceMs: optionalNumber,
   ...capacity,
+  insights,
   tableClass: z.string().exactOptional(),
   deletionProtection: z.boolean(),
   keyring: z.looseObject({ current: z.number(), wrapped: z.record(z.string(), z.string()) }).exactOptional(),

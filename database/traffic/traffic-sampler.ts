@@ -1,6 +1,7 @@
 /**
  * Estimates which tables, partitions and partition keys get the most reads and writes from this node's clients (H1 to
- * H3 in docs/protocol.md). Most accesses cost two additions; only the sampled ones look at the key.
+ * H3 in docs/protocol.md). Most accesses cost two additions; only the sampled ones look at the key, and those
+ * to a table or index with Contributor Insights (H5).
  */
 import type { Clock } from "../../core/clock.js";
 import type { PartitionId } from "../../core/ids.js";
@@ -15,6 +16,9 @@ const ONE_IN = 16;
 /** This many accesses of each window are all counted, because a sample of a quiet node would show nothing. */
 const UNSAMPLED = 256;
 const COUNTERS = 64;
+/** Contributor Insights keep this many lists, with this many counters each. */
+const INSIGHT_LISTS = 32;
+const INSIGHT_COUNTERS = 32;
 /** A report covers the current window and the one before it. */
 const WINDOW_MS = 5_000;
 
@@ -25,20 +29,27 @@ export type Traffic = Record<Access, number>;
 export type Units = Record<"readUnits" | "writeUnits" | "throttledUnits", number>;
 export type TableTraffic = Traffic & Units & { readonly tableId: number };
 
-export interface SampledKey {
+export interface CountedKey {
   readonly tableId: number;
   /** 0 unless the key is a global index's. */
   readonly indexId: number;
-  readonly partition: PartitionId;
   /** The content of each attribute of the partition key, as in DynamoDB JSON. */
   readonly values: readonly string[];
 }
+
+interface SampledKey extends CountedKey {
+  readonly partition: PartitionId;
+}
+
+/** A key in one of the two lists of a table or index with Contributor Insights: all accesses, or the throttled ones. */
+export type InsightKey = Traffic & CountedKey & { readonly isThrottled: boolean };
 
 /** Reads and writes per second. */
 export interface TrafficReport {
   readonly tables: readonly TableTraffic[];
   readonly partitions: readonly (Traffic & { readonly partition: PartitionId })[];
   readonly keys: readonly (Traffic & SampledKey)[];
+  readonly insights: readonly InsightKey[];
 }
 
 class Window {
@@ -46,6 +57,7 @@ class Window {
   readonly tables = new Map<number, TableTraffic>();
   readonly partitions = new Map<PartitionId, Traffic>();
   readonly keys = new SpaceSaving<Traffic & SampledKey & { samples: number }>(COUNTERS);
+  readonly insights = new SpaceSaving<{ keys?: SpaceSaving<InsightKey> }>(INSIGHT_LISTS);
   samples = 0;
 
   constructor(startMs: number) {
@@ -79,6 +91,8 @@ export class TrafficSampler {
     const partition = this.#partitions.current.map.of(token);
     if (this.#isSampled(partition))
       this.#sample(access, table, undefined, partition, [item[table.key.partition.name]!]);
+    if (table.insights !== undefined)
+      this.countInsight(access, table, undefined, [item[table.key.partition.name]!], false);
   }
 
   /** Counts a read of the rows with one partition key. */
@@ -90,6 +104,24 @@ export class TrafficSampler {
   ): void {
     const partition = this.#partitions.current.map.of(token);
     if (this.#isSampled(partition)) this.#sample("reads", table, index, partition, key);
+    this.countInsight("reads", table, index, key, false);
+  }
+
+  /** Counts a partition key if Contributor Insights ask for it. A local index counts as its table (H5). */
+  countInsight(
+    access: Access,
+    table: TableDefinition,
+    index: TableIndex | undefined,
+    key: readonly AttributeValue[],
+    isThrottled: boolean,
+  ): void {
+    const { insights } = index !== undefined && isGlobalIndex(index) ? index : table;
+    if (insights?.isEnabled !== true || (insights.mode === "THROTTLED_KEYS" && !isThrottled)) return;
+    this.#advance();
+    const fresh = { ...countedKey(table, index, key), isThrottled, reads: 0, writes: 0 };
+    const list = this.#current.insights.add(listOf(fresh), 1, {});
+    list.keys ??= new SpaceSaving(INSIGHT_COUNTERS);
+    list.keys.add(insightIdOf(fresh), 1, fresh)[access]++;
   }
 
   /** Counts a scan's read of one partition. */
@@ -119,6 +151,10 @@ export class TrafficSampler {
     // A single sample says nothing about a key: with evenly spread requests, every counter holds one.
     const repeated = windows.flatMap(({ keys }) => keys.entries()).filter(([, { samples }]) => samples > 1);
     const keys = new Map(repeated);
+    const listed = windows
+      .flatMap(({ insights }) => insights.entries())
+      .flatMap(([, list]) => list.keys!.entries());
+    const insights = new Map(listed);
     return {
       tables: sumByTable(
         windows.flatMap(({ tables }) => [...tables.values()]),
@@ -132,6 +168,7 @@ export class TrafficSampler {
         const { tableId, indexId, partition, values } = keys.get(id)!;
         return { tableId, indexId, partition, values, ...rate };
       }),
+      insights: rates(listed).map(([id, rate]) => ({ ...insights.get(id)!, ...rate })),
     };
   }
 
@@ -159,9 +196,7 @@ export class TrafficSampler {
     tableTrafficOf(window.tables, table.id)[access] += weight;
     trafficOf(window.partitions, partition)[access] += weight;
     if (key === undefined) return;
-    const indexId = index !== undefined && isGlobalIndex(index) ? index.id : 0;
-    const values = schemaOf(table, index).partition.map(({ type }, i) => key[i]![type]!);
-    const sampled = { tableId: table.id, indexId, partition, values, reads: 0, writes: 0, samples: 0 };
+    const sampled = { ...countedKey(table, index, key), partition, reads: 0, writes: 0, samples: 0 };
     const entry = window.keys.add(idOf(sampled), weight, sampled);
     entry[access] += weight;
     entry.samples++;
@@ -180,8 +215,28 @@ export class TrafficSampler {
 }
 
 /** Identifies a key on all nodes. Table and index ids are never reused. */
-export function idOf({ tableId, indexId, values }: SampledKey): string {
+export function idOf({ tableId, indexId, values }: CountedKey): string {
   return `${tableId} ${indexId} ${JSON.stringify(values)}`;
+}
+
+export function listOf({ tableId, indexId, isThrottled }: InsightKey): string {
+  return `${tableId} ${indexId} ${isThrottled}`;
+}
+
+export function insightIdOf(key: InsightKey): string {
+  return `${key.isThrottled} ${idOf(key)}`;
+}
+
+function countedKey(
+  table: TableDefinition,
+  index: TableIndex | undefined,
+  key: readonly AttributeValue[],
+): CountedKey {
+  return {
+    tableId: table.id,
+    indexId: index !== undefined && isGlobalIndex(index) ? index.id : 0,
+    values: schemaOf(table, index).partition.map(({ type }, i) => key[i]![type]!),
+  };
 }
 
 function trafficOf<Id>(counts: Map<Id, Traffic>, id: Id): Traffic {

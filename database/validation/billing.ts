@@ -82,31 +82,33 @@ export function checkNewIndexThroughput(
     );
   }
   if (provisioned !== undefined) checkThroughputBounds(provisioned);
-  if (onDemand !== undefined) checkIndexOnDemand(name, onDemand, mode, { mayClear: false });
+  if (onDemand !== undefined) checkOnDemand(name, onDemand, mode, { isNew: true });
 }
 
 /**
- * Validates an index's on-demand limits. With `mayClear`, -1 is allowed and removes a limit. Throws
- * ValidationException.
+ * Validates the on-demand limits of a table, or of `index` if given. Unless that is new, -1 is allowed and removes a
+ * limit. Throws ValidationException.
  */
-export function checkIndexOnDemand(
-  index: string,
+export function checkOnDemand(
+  index: string | undefined,
   { MaxReadRequestUnits: read, MaxWriteRequestUnits: write }: OnDemandSpec,
   mode: BillingMode,
-  { mayClear }: { readonly mayClear: boolean },
+  { isNew }: { readonly isNew: boolean },
 ): void {
+  const forIndex = index === undefined ? undefined : ` for index : ${index}`;
   for (const [member, units] of Object.entries({ MaxReadRequestUnits: read, MaxWriteRequestUnits: write })) {
     if (units === undefined) continue;
     if (mode === "PROVISIONED") {
-      throw invalid(
-        `${member} for OnDemandThroughput for index : ${index} cannot be specified when the table BillingMode is PROVISIONED`,
-      );
+      const when =
+        isNew && index === undefined
+          ? "table BillingMode is PROVISIONED."
+          : "the table BillingMode is PROVISIONED";
+      throw invalid(`${member} for OnDemandThroughput${forIndex ?? ""} cannot be specified when ${when}`);
     }
-    if (units < 1 && !(mayClear && units === NO_LIMIT)) {
+    if (units < 1 && (isNew || units !== NO_LIMIT))
       throw invalid(
-        `Requested ${member} for OnDemandThroughput for index : ${index} is outside of valid range`,
+        `Requested ${member} for OnDemandThroughput${forIndex ?? " for table"} is outside of valid range`,
       );
-    }
   }
 }
 

@@ -1,5 +1,6 @@
 /** Converts errors about invalid values to DynamoDB's older wording, which BatchWriteItem and PartiQL still use. */
 import { CoveyError, validationError } from "../../core/errors.js";
+import { DuplicateMembersError } from "../../core/items/canonical-set.js";
 import {
   hasHugeExponent,
   NOT_NUMERIC,
@@ -17,12 +18,12 @@ export function parameterRangeError(error: NumberRangeError): CoveyError {
   return error.exponent >= INT32_EXPONENT_MAX ? validationError(UNDERFLOW) : error;
 }
 
-export function olderMessage(message: string): string {
-  return message
-    .replace(/(converted to a numeric value): $/, "$1")
-    .replace(/(?<=^[^"]{0,80}Input collection \[)".*"(?=\])/s, (members) =>
-      members.slice(1, -1).replaceAll('", "', ", "),
-    );
+export function olderMessage(error: CoveyError): string {
+  if (!(error instanceof DuplicateMembersError))
+    return error.message.replace(/(converted to a numeric value): $/, "$1");
+  if (error.type === "NS") return "Input collection contains duplicates";
+  const collection = `[${error.members.join(", ")}]${error.type === "BS" ? "of type BS" : ""}`;
+  return `One or more parameter values were invalid: Input collection ${collection} contains duplicates.`;
 }
 
 /** Runs `check` and converts any ValidationException to the older wording. */
@@ -31,7 +32,7 @@ export function withOlderMessages<T>(check: () => T): T {
     return check();
   } catch (error) {
     if (error instanceof CoveyError && error.code === "ValidationException")
-      throw validationError(olderMessage(error.message));
+      throw validationError(olderMessage(error));
     throw error;
   }
 }

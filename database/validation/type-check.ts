@@ -14,10 +14,7 @@ import {
 } from "../../core/items/attribute-shape.js";
 import type { IntegerShape, ListShape, MapShape, Shape, StructureShape } from "./shape.js";
 
-const INTEGER_MAX: Readonly<Record<IntegerShape["javaType"], number>> = {
-  Integer: 2 ** 31 - 1,
-  Long: Number.MAX_SAFE_INTEGER,
-};
+const INTEGER_MAX = 2 ** 31 - 1;
 
 /**
  * Where a value appears. DynamoDB words type errors differently for structure members than for list or map elements.
@@ -121,9 +118,16 @@ function checkMap(shape: MapShape, value: unknown, deep: boolean): void {
   }
 }
 
-/** Converts a number the way DynamoDB's Java code does: truncates the fraction and rejects values out of range. */
+/**
+ * Converts a number as DynamoDB does: truncates the fraction, and clamps an Integer to 32 bits. A Long that JavaScript
+ * cannot hold exactly is rejected.
+ */
 function integer(shape: IntegerShape, value: unknown): number {
-  if (typeof value === "number" && Math.abs(value) <= INTEGER_MAX[shape.javaType]) return Math.trunc(value);
+  if (typeof value === "number") {
+    const whole = Math.trunc(value);
+    if (shape.javaType === "Integer") return Math.max(-INTEGER_MAX - 1, Math.min(whole, INTEGER_MAX));
+    if (Number.isSafeInteger(whole)) return whole;
+  }
   if (typeof value === "string")
     throw serializationError(`STRING_VALUE cannot be converted to ${shape.javaType}`);
   throw notConvertible(value, shape.javaType);

@@ -148,7 +148,7 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
 
   return {
     start: async (host, port) => ({
-      port: await listen(server, { host, port, purpose: "the admin port", flag: "--admin-port" }),
+      port: await listen(server, { host, port, purpose: "the admin port", flag: "--admin-port" }, logger),
     }),
     stop: () => {
       acceptor?.close();

@@ -20,7 +20,8 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 const SECURITY_HEADERS = {
   "Content-Security-Policy": [
     "default-src 'none'",
-    "script-src 'self'",
+    // An import verifies the checksum of a zstd file with WebAssembly. This does not allow `eval`.
+    "script-src 'self' 'wasm-unsafe-eval'",
     // Mantine and CodeMirror write their themes into style elements. Such styles cannot load anything from elsewhere.
     "style-src 'self' 'unsafe-inline'",
     "img-src 'self' data:",

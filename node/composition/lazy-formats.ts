@@ -1,12 +1,12 @@
 import { createContext, Script, type Context } from "node:vm";
 import { CoveyError } from "../../core/errors.js";
-import { SlowInput } from "../../database/backup/formats/invalid-input.js";
+import { SlowInput } from "../../core/formats/invalid-input.js";
 import type { LazyFormats } from "../../database/backup/formats/import-lines.js";
 
 export const LAZY_FORMATS: LazyFormats = {
   within,
-  ion: () => import("../../database/backup/formats/ion-line.js"),
-  zstd: () => import("../../database/backup/formats/zstd.js"),
+  ion: () => import("../../core/formats/ion-line.js"),
+  zstd: () => import("../../core/formats/zstd.js"),
 };
 
 let runner: { readonly script: Script; readonly context: Context } | undefined;

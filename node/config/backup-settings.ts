@@ -1,7 +1,7 @@
 /** The settings of backups, exports and imports. `settings.ts` includes them. */
 import { z } from "zod";
 import { isBucketName } from "../../core/object-store.js";
-import { duration, percent, setting } from "./setting.js";
+import { duration, percent, setting, toggle } from "./setting.js";
 
 /** The object store of `npm start` and `covey dev`, inside their data directory. */
 export const BUCKETS_FOLDER = "buckets";
@@ -67,6 +67,10 @@ export const backupSettings = {
     range: ["0", "365d"],
     summary: "Interval between restore tests, or 0 for none",
     cost: "A test reads the object store as a new cluster would, and then all items of one table; the tables take turns. It writes no table, but downloads that table's backup. Give all nodes the same value.",
+  }),
+  anyExportPeriod: toggle(false, {
+    summary: "Whether an incremental export may cover less than 15 minutes or more than 24 hours",
+    cost: "A test then need not wait for 15 minutes, but DynamoDB refuses such exports. Give all nodes the same value.",
   }),
   backupBacklogPercent: percent(10, 50, {
     summary: "Share of the disk that changes may take while they cannot be written to the object store",

@@ -3,6 +3,7 @@ import { scopedId } from "../../access/signatures/client-scope.js";
 import { CoveyError, quoted, validationError } from "../../core/errors.js";
 import { OPERATION_ID_LENGTH_MAX } from "../../core/ids.js";
 import type { Session } from "../../replication/partitions.js";
+import { refusalMessage } from "../../database/operations/refusals.js";
 import { errorOfAttempt, type RequestAttempt } from "../attempt.js";
 import { countedCodeOf, type RequestMetrics, type RequestRecorder } from "../metrics/request-metrics.js";
 import {
@@ -75,7 +76,10 @@ export class CallRunner {
     let problem: string | undefined;
     try {
       if (!recorder)
-        throw new CoveyError("UnknownOperationException", `unknown operation ${quoted(operation)}`);
+        throw new CoveyError(
+          "UnknownOperationException",
+          refusalMessage(operation) ?? `unknown operation ${quoted(operation)}`,
+        );
       if (auth?.renew() === false) throw authRevoked();
       if (operationId !== undefined && operationId.length > OPERATION_ID_LENGTH_MAX) {
         throw validationError(

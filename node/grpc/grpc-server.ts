@@ -16,6 +16,7 @@ import type { Http2Server, ServerHttp2Stream } from "node:http2";
 import type { Clock } from "../../core/clock.js";
 import { MESSAGE_BYTES_MAX } from "../../proto/services.js";
 import { listenProblem } from "../listener.js";
+import { listenOnOtherLoopback } from "../other-loopback.js";
 import { http2ServersOf, type GrpcIntake } from "./grpc-intake.js";
 import type { NodeTls } from "../tls/node-tls.js";
 import { TlsAcceptor } from "../tls/tls-acceptor.js";
@@ -100,6 +101,8 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
           (one) => new TlsAcceptor(one, tls, "h2", intake?.unauthenticated),
         );
       intake?.start(server);
+      // A failure needs no warning here, because gRPC clients try every address of a name.
+      await listenOnOtherLoopback(http2ServersOf(server)[0]!, options.host);
       return bound;
     },
     // `stop` reports any failure, so `drain` ignores it.

@@ -64,7 +64,7 @@ export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbSe
     handle: (request, response, port) => handler.handle(request, response, port),
     start: async (host, port) => {
       const purpose = "the DynamoDB endpoint";
-      return { port: await listen(server, { host, port, purpose, flag: "--http-port" }) };
+      return { port: await listen(server, { host, port, purpose, flag: "--http-port" }, options.logger) };
     },
     share: () => {
       shared = new SharedPort(server);

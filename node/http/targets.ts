@@ -4,23 +4,12 @@
  * message added.
  */
 import { operationNamed, REGION_OPERATIONS } from "../../database/operations/index.js";
+import { refusalMessage } from "../../database/operations/refusals.js";
 import { REGIONS_API } from "../../database/operations/traits.js";
 import { REGIONS_PROTOCOL, type RequestMetrics, type RequestRecorder } from "../metrics/request-metrics.js";
 
 export const API_VERSION = "20120810";
 const DATABASE_PREFIX = `DynamoDB_${API_VERSION}.`;
-
-/** DynamoDB operations that Covey does not support. A test checks this list against docs/compatibility.md. */
-const UNSUPPORTED_OPERATIONS: ReadonlySet<string> = new Set([
-  "CancelBulkOperation",
-  "DescribeBulkOperation",
-  "StartBulkPutItems",
-  "DisableKinesisStreamingDestination",
-  "EnableKinesisStreamingDestination",
-  "UpdateContributorInsights",
-  "UpdateKinesisStreamingDestination",
-  "UpdateTableReplicaAutoScaling",
-]);
 
 /** Metrics label for requests with no known operation. */
 const UNKNOWN = "unknown";
@@ -60,8 +49,5 @@ export class Targets {
  */
 export function unknownTargetMessage(header: string | undefined): string {
   if (header?.startsWith(DATABASE_PREFIX) !== true) return "";
-  const operation = header.slice(DATABASE_PREFIX.length);
-  return UNSUPPORTED_OPERATIONS.has(operation)
-    ? `${operation} is not supported by this version of Covey`
-    : "";
+  return refusalMessage(header.slice(DATABASE_PREFIX.length)) ?? "";
 }

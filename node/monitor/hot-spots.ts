@@ -1,9 +1,13 @@
-/** Merges the nodes' samples into the busiest tables, partitions and keys of the cluster (H3, H4). */
+/** Merges the nodes' samples into the busiest tables, partitions and keys of the cluster (H3 to H5). */
 import type { Permission } from "../../access/permission.js";
 import type { Inspector } from "../../database/inspector.js";
 import {
   idOf,
+  insightIdOf,
+  listOf,
   sumByTable,
+  type CountedKey,
+  type InsightKey,
   type Traffic,
   type TrafficReport,
 } from "../../database/traffic/traffic-sampler.js";
@@ -14,17 +18,20 @@ import type { PollReply } from "./poll-requests.js";
 const SHOWN_MAX = 20;
 /** A node reports more partitions than are shown, because their loads are often close to each other. */
 const PARTITIONS_REPORTED_MAX = 64;
+const INSIGHTS_MAX = 40;
+const INSIGHTS_PER_LIST_MAX = 10;
 
 /** Whether the caller has a permission, as one of `count` that are checked for its request. */
 export type IsAllowed = (permission: Permission, count: number) => boolean;
 
 /** Trims this node's report to the part that it sends to other nodes. */
-export function hotReplyOf({ tables, partitions, keys }: TrafficReport): PollReply<"hot"> {
+export function hotReplyOf({ tables, partitions, keys, insights }: TrafficReport): PollReply<"hot"> {
   return {
     perSecond: tables.reduce((sum, table) => sum + totalOf(table), 0),
     tables: busiest(tables, SHOWN_MAX),
     partitions: busiest(partitions, PARTITIONS_REPORTED_MAX),
     keys: busiest(keys, SHOWN_MAX),
+    insights: topOfEachList(insights),
   };
 }
 
@@ -48,6 +55,20 @@ export function hotSpotsOf(
     replies.flatMap((one) => one.keys),
     idOf,
   );
+  const insights = topOfEachList(
+    merged(
+      replies.flatMap((one) => one.insights ?? []),
+      insightIdOf,
+      Infinity,
+    ),
+  );
+  const rowOf = <More>(one: Traffic & CountedKey, more: More) => {
+    const named = inspector.name(one);
+    if (named === undefined) return [];
+    const { table, index, key, permission } = named;
+    const isShown = isAllowed(permission, keys.length + insights.length);
+    return [{ table, index, ...more, ...(isShown && { key }), ...rates(one) }];
+  };
   return {
     perSecond: rounded(perSecond),
     tables: tables.flatMap((one) => {
@@ -62,24 +83,34 @@ export function hotSpotsOf(
       };
     }),
     partitions: partitions.map((one) => ({ partition: one.partition, ...rates(one) })),
-    keys: keys.flatMap((one) => {
-      const named = inspector.name(one);
-      if (named === undefined) return [];
-      const { table, index, key, permission } = named;
-      const isShown = isAllowed(permission, keys.length);
-      return { table, index, partition: one.partition, ...(isShown && { key }), ...rates(one) };
-    }),
+    keys: keys.flatMap((one) => rowOf(one, { partition: one.partition })),
+    insights: insights.flatMap((one) => rowOf(one, { throttled: one.isThrottled })),
   };
 }
 
-function merged<Entry extends Traffic>(entries: readonly Entry[], idOf: (entry: Entry) => unknown): Entry[] {
+/** Gives each list the same room, so that a busy table does not hide a quiet one (H5). */
+function topOfEachList(keys: readonly InsightKey[]): InsightKey[] {
+  const lists = new Map<string, InsightKey[]>();
+  for (const key of busiest(keys, Infinity)) {
+    const list = lists.get(listOf(key)) ?? [];
+    if (list.length < INSIGHTS_PER_LIST_MAX) lists.set(listOf(key), [...list, key]);
+  }
+  const room = Math.max(1, Math.floor(INSIGHTS_MAX / lists.size));
+  return [...lists.values()].flatMap((list) => list.slice(0, room)).slice(0, INSIGHTS_MAX);
+}
+
+function merged<Entry extends Traffic>(
+  entries: readonly Entry[],
+  idOf: (entry: Entry) => unknown,
+  count = SHOWN_MAX,
+): Entry[] {
   const sums = new Map<unknown, Entry>();
   for (const entry of entries) {
     const id = idOf(entry);
     const { reads = 0, writes = 0 } = sums.get(id) ?? {};
     sums.set(id, { ...entry, reads: reads + entry.reads, writes: writes + entry.writes });
   }
-  return busiest([...sums.values()], SHOWN_MAX);
+  return busiest([...sums.values()], count);
 }
 
 function busiest<Entry extends Traffic>(entries: readonly Entry[], count: number): Entry[] {

@@ -34,15 +34,16 @@ const reading = z.object({
 const usageRows = z.array(z.tuple([z.string(), count, count, count, count]));
 const usage = z.object({ run: z.string(), uptimeMs: count, tables: usageRows });
 
+const countedKey = traffic.extend({ tableId: count, indexId: count, values: z.array(z.string()) });
 const hot = z.object({
   perSecond: count,
   tables: z.array(
     traffic.extend({ tableId: count, readUnits: count, writeUnits: count, throttledUnits: count }),
   ),
   partitions: z.array(traffic.extend({ partition: count })),
-  keys: z.array(
-    traffic.extend({ tableId: count, indexId: count, partition: count, values: z.array(z.string()) }),
-  ),
+  keys: z.array(countedKey.extend({ partition: count })),
+  /** Release 0.1.0 omits it. */
+  insights: z.array(countedKey.extend({ isThrottled: z.boolean() })).optional(),
 });
 
 /** What a node gathers from all members. In a large cluster, the other nodes ask a voter of the system group for these (S19). */

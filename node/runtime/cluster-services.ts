@@ -356,6 +356,7 @@ export class ClusterServices {
         ...topology.arnScope,
         endpoint,
         acceptKmsKeys: config.acceptKmsKeys,
+        anyExportPeriod: config.anyExportPeriod,
         enforceProvisioned: config.enforceProvisioned,
       },
     });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ITEM_BYTES_MAX } from "../../core/items/item-size.js";
 import { newLineParser, type ImportFormat } from "../../database/backup/formats/import-lines.js";
-import { InvalidInput } from "../../database/backup/formats/invalid-input.js";
+import { InvalidInput } from "../../core/formats/invalid-input.js";
 import { LAZY_FORMATS } from "../../node/composition/lazy-formats.js";
 import { hostileInputs, hostileTexts } from "./hostile.js";
 
@@ -56,7 +56,7 @@ describe.each(Object.keys(FILES) as ImportFormat["name"][])(
         let item: unknown;
         try {
           parser.readHeader?.(lines[0]!);
-          item = parser.parse(line);
+          item = parser.parse(line).Item;
         } catch (error) {
           if (!(error instanceof InvalidInput)) throw error;
           expect(error.message.length, what).toBeLessThan(200);

@@ -149,6 +149,10 @@ it("covey top fits the screen, lists unhealthy nodes first and prints no control
   expect(lines[11]).toMatch(/^TABLE \(4 of 20\)/);
   expect(lines[12]).toMatch(/^chat +1,235 +0 +10% +1 +id=\\u001b\[2J\\n$/);
   expect(lines[13]).toContain("hidden: needs dynamodb:Scan");
+  const insights = [{ ...keys[0], throttled: true }];
+  expect(topLines({ ...nodes, health: healthOf(nodes, TOPOLOGY), hot: { ...hot, insights } }).at(-1)).toMatch(
+    /^chat +1,235 +0 +10% +throttled +id=\\u001b/,
+  );
 });
 
 it("covey doctor suggests splitting partitions if there are too few, and the health summary mentions a split in progress", () => {

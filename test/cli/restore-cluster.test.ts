@@ -35,6 +35,7 @@ describe("covey restore", () => {
       await old.run("PutResourcePolicy", { ResourceArn, Policy: policyFor(ResourceArn) });
     const TimeToLiveSpecification = { Enabled: true, AttributeName: "until" };
     await old.run("UpdateTimeToLive", { TableName: "orders", TimeToLiveSpecification });
+    await old.run("UpdateContributorInsights", { TableName: "orders", ContributorInsightsAction: "ENABLE" });
     await old.put("orders", "second");
     await old.archived();
     const secret = new ClusterSecret();
@@ -52,13 +53,14 @@ describe("covey restore", () => {
       'restored table "orders", 2 items',
       'restored tags, policy of table "orders"',
       "restored 4 of 4 users, groups, roles and policies",
-      'restored deletion protection, stream, stream policy, PITR, TTL of table "orders"',
+      'restored deletion protection, stream, stream policy, PITR, Contributor Insights, TTL of table "orders"',
       "done: 1 of 1 table restored",
     ]);
     expect(await fresh.ids("orders")).toEqual(["first", "second"]);
     expect(fresh.table("orders")).toMatchObject({
       tags: Tags,
       deletionProtection: true,
+      insights: { isEnabled: true },
       recovery: { days: 7 },
       derived: { expiry: { attribute: "until" }, streams: [{ view: "KEYS_ONLY" }] },
     });

@@ -14,6 +14,7 @@
  * - An update that only removes data creates a missing item (DynamoDB does not), and an update of a path in a missing
  *   item fails. Such updates require the item to exist.
  * - It uses the error messages from before mid-2026. See test/support/dynalite.ts.
+ * - It returns a LastEvaluatedKey at the inclusive end of a range, where DynamoDB omits it.
  * - UPDATED_OLD and UPDATED_NEW return an empty `Attributes` where DynamoDB omits it.
  */
 import fc from "fast-check";
@@ -265,7 +266,7 @@ describe("Covey and dynalite, a DynamoDB emulator,", () => {
           const request = { TableName, ...input };
           const expected = comparable(
             request,
-            currentWording(operation, await oracle.run(operation, request)),
+            withoutFinalKey(request, currentWording(operation, await oracle.run(operation, request))),
           );
           if (input["IndexName"] === "by-group") await node.feed();
           const actual = comparable(request, await covey(node, operation, request));
@@ -301,6 +302,20 @@ function comparable(request: Readonly<Record<string, unknown>>, response: Oracle
   const { Attributes } = body;
   if (Attributes !== undefined && Object.keys(Attributes as object).length === 0) delete body["Attributes"];
   return body;
+}
+
+/** Removes a table's LastEvaluatedKey if it equals the bound at which the key condition ends. */
+function withoutFinalKey(
+  request: Readonly<Record<string, unknown>>,
+  response: OracleResponse,
+): OracleResponse {
+  const end =
+    request["ScanIndexForward"] === false ? /sk (?:=|>=|BETWEEN) (:k)/ : /sk (?:=|BETWEEN :k AND) (:\w)/;
+  const bound = end.exec(String(request["KeyConditionExpression"]))?.[1];
+  if (!response.ok || bound === undefined) return response;
+  const { LastEvaluatedKey: last, ...body } = response.body as { LastEvaluatedKey?: { sk: object } };
+  const given = request["ExpressionAttributeValues"] as Record<string, unknown>;
+  return canonical(last?.sk) === canonical(given[bound]) ? { ...response, body } : response;
 }
 
 function isQuery(request: Readonly<Record<string, unknown>>): boolean {

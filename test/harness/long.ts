@@ -54,6 +54,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "cuts links, shifts clocks and cuts power in a fixed order (root)",
     command: endToEnd("faults/chaos.test.ts"),
   },
+  bulk: {
+    summary: "loads a million items into a table, with a kill and with a cancel",
+    command: endToEnd("backup/bulk-load.test.ts"),
+  },
   regions: {
     summary: "cuts the link between two clusters for five minutes, kills their nodes, and fails over (root)",
     command: endToEnd("regions"),
@@ -85,6 +89,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
   dev: {
     summary: "runs 10,000 index queries and 500 deletions of a table against covey dev",
     command: endToEnd("api/dev.test.ts"),
+  },
+  import: {
+    summary: "imports an array of 1 GB, and checks the command's memory",
+    command: endToEnd("api/import-files.test.ts"),
   },
   transfer: {
     summary: "imports a million items while the import and two nodes are killed, and exports them",

@@ -5,6 +5,7 @@
  */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
+import { networkInterfaces } from "node:os";
 import { delimiter, join } from "node:path";
 import type { TestOptions } from "vitest";
 import { awsProviderFolder } from "./aws-provider.js";
@@ -29,6 +30,10 @@ const KUSTOMIZE_MAJOR_MIN = 5;
 /** Where `.ci/install` keeps the system's haproxy package, for tests to install on their own machines. */
 export const HAPROXY_PACKAGE = "/usr/local/share/covey-tests/haproxy.deb";
 
+/** Where `.ci/install` keeps the jars of Apache Kafka. */
+export const KAFKA_FOLDER = "/usr/local/share/covey-tests/kafka";
+const JAVA_MAJOR_MIN = 17;
+
 const linux: Check = () => (process.platform === "linux" ? undefined : "Linux");
 const root: Check = () => linux() ?? (process.getuid?.() === 0 ? undefined : "root");
 
@@ -36,6 +41,7 @@ const CHECKS = {
   linux,
   root,
   actionlint: () => programs("actionlint", "shellcheck"),
+  "aws and jq": () => programs("aws", "jq"),
   chromium: () => programs("chromium"),
   "docker compose": () =>
     programs("aws", "docker") ??
@@ -43,6 +49,15 @@ const CHECKS = {
   fish: () => programs("fish"),
   haproxy: () => (existsSync(HAPROXY_PACKAGE) ? undefined : "Debian's haproxy package"),
   helm: () => (programs("helm") === undefined ? undefined : "helm (kubernetes-helm from conda-forge)"),
+  kafka: () =>
+    (javaMajor() >= JAVA_MAJOR_MIN ? undefined : `Java ${JAVA_MAJOR_MIN} or newer`) ??
+    (existsSync(join(KAFKA_FOLDER, "pom.xml")) ? undefined : "Apache Kafka, which .ci/install fetches"),
+  ipv6: () =>
+    Object.values(networkInterfaces())
+      .flat()
+      .some((one) => one?.address === "::1")
+      ? undefined
+      : "the address ::1",
   micromamba: () => programs("micromamba"),
   openssl: () => programs("openssl"),
   opentofu: () =>
@@ -111,6 +126,12 @@ function probe(permission: string, create: () => { remove(): Promise<void> }): s
   } catch (error) {
     return `${permission} (${(error as Error).message.trim().split("\n").at(-1)})`;
   }
+}
+
+/** Returns 0 if Java is missing. */
+function javaMajor(): number {
+  const { status, stdout } = spawnSync("java", ["-XX:-UsePerfData", "--version"], { encoding: "utf8" });
+  return status === 0 ? Number(/\d+/.exec(stdout)?.[0]) : 0;
 }
 
 function findsCHeaders(): boolean {

@@ -1,5 +1,5 @@
 /** Runs examples/terraform with OpenTofu and the AWS provider, set up as docs/terraform.md says. */
-import { DynamoDB } from "@aws-sdk/client-dynamodb";
+import { DynamoDB, type CreateTableInput } from "@aws-sdk/client-dynamodb";
 import { IAM } from "@aws-sdk/client-iam";
 import { STS, type AssumeRoleRequest } from "@aws-sdk/client-sts";
 import { execFile } from "node:child_process";
@@ -16,6 +16,7 @@ import { needs } from "../harness/requirements.js";
 import { awsProviderFolder } from "../harness/aws-provider.js";
 import { blocksOf } from "../support/code-blocks.js";
 import { LocalNodes, REPOSITORY } from "../support/local-nodes.js";
+import { tableRequest } from "../support/tables.js";
 
 const TESTING = pathToFileURL(join(REPOSITORY, "dist/cli/testing/index.js")).href;
 const { startCovey } = (await import(TESTING)) as typeof testing;
@@ -38,6 +39,17 @@ resource "aws_dynamodb_tag" "site" {
   resource_arn = one(aws_dynamodb_table.orders.replica).arn
   key          = "site"
   value        = "backup"
+}
+`;
+const INSIGHTS = `
+variable "mode" { default = "THROTTLED_KEYS" }
+resource "aws_dynamodb_contributor_insights" "table" {
+  table_name = "orders"
+}
+resource "aws_dynamodb_contributor_insights" "index" {
+  table_name = "orders"
+  index_name = "by_status"
+  mode       = var.mode
 }
 `;
 
@@ -89,6 +101,14 @@ function securedWorkspace(nodes: LocalNodes): Workspace {
     { "provider.tf": providerFor(nodes), "ca.pem": ca },
     { AWS_ACCESS_KEY_ID: credentials.accessKeyId, AWS_SECRET_ACCESS_KEY: credentials.secretAccessKey },
   );
+}
+
+async function devWorkspace(): Promise<Workspace & Pick<testing.Covey, "config">> {
+  const db = await startCovey({ region: REGION });
+  onTestFinished(() => db.stop());
+  const variables = /^export (.+)$/m.exec(COMMANDS!)![1]!.replace("http://localhost:8000", db.endpoint);
+  const environment = Object.fromEntries(variables.split(" ").map((variable) => variable.split("=")));
+  return { ...workspace({}, environment), config: db.config };
 }
 
 function closing<T extends { destroy(): void }>(client: T): T {
@@ -200,11 +220,34 @@ describe("OpenTofu with the AWS provider", needs("opentofu"), () => {
   });
 
   it("creates, updates and destroys the example's resources on a dev server, set up by environment alone", async () => {
-    const db = await startCovey({ region: REGION });
-    onTestFinished(() => db.stop());
-    const variables = /^export (.+)$/m.exec(COMMANDS!)![1]!.replace("http://localhost:8000", db.endpoint);
-    const environment = Object.fromEntries(variables.split(" ").map((variable) => variable.split("=")));
-    await lifecycle(workspace({}, environment), db.config);
+    const dev = await devWorkspace();
+    await lifecycle(dev, dev.config);
+  });
+
+  it("enables, changes and disables Contributor Insights", async () => {
+    const { tofu, write, config } = await devWorkspace();
+    const dynamodb = closing(new DynamoDB(config));
+    const request = tableRequest(TableName, "id:S", { globalIndexes: ["by_status status:S - ALL"] });
+    await dynamodb.createTable(request as unknown as CreateTableInput);
+    const modes = async () =>
+      (await dynamodb.listContributorInsights({})).ContributorInsightsSummaries!.map(
+        (one) => one.ContributorInsightsMode,
+      );
+    const both = "ACCESSED_AND_THROTTLED_KEYS";
+    write("main.tf", INSIGHTS);
+    await tofu("apply", "-auto-approve");
+    expect(await modes()).toEqual([both, "THROTTLED_KEYS"]);
+    expect(await tofu("plan", "-detailed-exitcode")).toContain("No changes.");
+    // The provider has no update for this resource.
+    await tofu(
+      "apply",
+      "-auto-approve",
+      `-var=mode=${both}`,
+      "-replace=aws_dynamodb_contributor_insights.index",
+    );
+    expect(await modes()).toEqual([both, both]);
+    expect(await tofu("destroy", "-auto-approve")).toContain("2 destroyed");
+    expect(await modes()).toEqual([]);
   });
 
   // The provider pauses for 90 seconds after it has created a replica.

@@ -157,6 +157,19 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
     ),
   ),
   mutant(
+    "B13",
+    "an early restore may pin a second before its archive's start",
+    patch(
+      "database/backup/records/archives.ts",
+      "Math.max(archive.start, archive.floor, recovery.since) <= from && ",
+    ),
+  ),
+  mutant(
+    "B13",
+    "an early restore does not wait for the first base",
+    patch("database/jobs/backup/pinned-point.ts", 'if (point === "lost")', 'if (typeof point === "string")'),
+  ),
+  mutant(
     "B14",
     "the reader skips a missing segment",
     patch(

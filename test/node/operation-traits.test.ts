@@ -24,10 +24,15 @@ describe("lists of operation names", () => {
     expect(NAMES.map((name) => [name, traitsOf(name).effect])).toEqual(onServer);
   });
 
-  it("every operation has its own gRPC method, except DescribeEndpoints, DescribeLimits and those of features that Covey lacks", () => {
+  it("every operation has its own gRPC method, except DescribeEndpoints, DescribeLimits, and those of bulk loads, Contributor Insights and features that Covey lacks", () => {
     const untyped = [
+      ...["Describe", "List", "Update"].map((verb) => `${verb}ContributorInsights`),
       "DescribeEndpoints",
       "DescribeLimits",
+      "StartBulkPutItems",
+      "DescribeBulkOperation",
+      "ListBulkOperations",
+      "CancelBulkOperation",
       ...ABSENT_FEATURE_OPERATIONS.map(({ name }) => name),
     ];
     expect([...Object.keys(databaseMethods), ...untyped].sort()).toEqual([...NAMES].sort());
@@ -35,9 +40,7 @@ describe("lists of operation names", () => {
 
   it("the unsupported-operation error is given for unimplemented DynamoDB operations and no others", () => {
     const page = readFileSync(new URL("../../docs/compatibility.md", import.meta.url), "utf8");
-    const all = [...page.matchAll(/^\| ([A-Z]\w+) +\| (?:works|not yet|not planned) +\|/gm)].map(
-      ([, name]) => name!,
-    );
+    const all = [...page.matchAll(/^\| ([A-Z]\w+) +\| (?:works|refused) +\|/gm)].map(([, name]) => name!);
     const unsupported = all.filter((name) => unknownTargetMessage(`DynamoDB_20120810.${name}`) !== "");
     expect(unsupported).toEqual(all.filter((name) => !NAMES.includes(name)));
   });

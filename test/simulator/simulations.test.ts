@@ -50,6 +50,7 @@ const CASES: readonly (readonly [Simulation, seeds: number, work: Readonly<Recor
       "backups: sums of both tables": 0,
       "backups: backups": 1,
       "backups: restores": 1,
+      "backups: early restores": 0,
     },
   ],
   [
@@ -70,12 +71,13 @@ const CASES: readonly (readonly [Simulation, seeds: number, work: Readonly<Recor
     30,
     { "upgrade: finished amid faults": 1 / 3, "upgrade: rollbacks": 1 / 3, "upgrade: refused starts": 1 / 3 },
   ],
-  ["splits", 20, { "splits: seals amid faults": 1, "splits: cancels": 0, crashInSplit: 0 }],
+  ["splits", 24, { "splits: seals amid faults": 5 / 6, "splits: cancels": 0, crashInSplit: 0 }],
   [
     "vectors",
     8,
     { "vectors: strong searches": 10, "vectors: final searches": 18, "splits: seals amid faults": 0 },
   ],
+  ["bulk", 20, { "bulk: loads": 1, "bulk: increments": 5 }],
   [
     "global",
     10,

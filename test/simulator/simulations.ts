@@ -10,6 +10,7 @@ import { runMoveFault } from "./topology/move-faults.js";
 import { faultsOf as transferFaults, runTransfersChaos } from "./transfers/transfers-chaos.js";
 import type { WorkloadKind } from "./workload.js";
 import { backups } from "./workloads/backups/backups.js";
+import { bulkLoads } from "./workloads/bulk-loads.js";
 import { capacity } from "./workloads/capacity.js";
 import { catalog } from "./workloads/catalog/catalog.js";
 import { exportsAndImports } from "./workloads/exports.js";
@@ -37,6 +38,7 @@ export const WORKLOADS = [
   capacity,
   catalog,
   exportsAndImports,
+  bulkLoads,
   backups,
   indexes,
   keys,
@@ -96,6 +98,7 @@ const TABLE = {
     },
   ),
   vectors: aimed("vector searches against an exact search, while partitions split", splits, vectors),
+  bulk: aimed("bulk loads into a table that clients use", bulkLoads),
   global: aimed(
     "a global table in two or three clusters, with cuts, wrong clocks and splits",
     splits,

@@ -1,117 +1,164 @@
-/** `covey import`. */
-import { statSync, type Stats } from "node:fs";
-import { resolve } from "node:path";
-import { BatchWriter } from "../../dynamodb/batch-write.js";
-import { ItemReader, parseColumnTypes, type Line } from "../../dynamodb/read-items.js";
-import type { FileFormat } from "../../dynamodb/write-items.js";
+/** `covey import`. It checks the format of every file before it creates a table or writes an item. */
+import { statSync } from "node:fs";
+import { CoveyError } from "../../../core/errors.js";
+import type { Within } from "../../../core/formats/invalid-input.js";
+import { LAZY_FORMATS } from "../../../node/composition/lazy-formats.js";
+import type { TableDescription } from "../../dynamodb/api.js";
+import { parseColumnTypes } from "../../dynamodb/import/csv.js";
+import { checkOneTable, checkSomeItemFits, ItemReader } from "../../dynamodb/import/read-items.js";
+import { chosenTable } from "../../dynamodb/import/workbench.js";
+import { formatKeySchema, keySchemaOf, parseKeyAttributes } from "../../dynamodb/keys.js";
+import {
+  createTable,
+  createTableInput,
+  findTable,
+  untilActive,
+  type TableDefinition,
+} from "../../dynamodb/tables.js";
 import { CommandError } from "../../command-context.js";
-import { counted } from "../../format.js";
-import { describeTable, type Session } from "../session.js";
-import { Checkpoint, type ResumeOptions } from "./checkpoint.js";
+import { describeTable, requireRegion, type Session } from "../session.js";
+import { ImportRun, rehearse, type ImportPlan, type ImportResult, type RunOptions } from "./import-run.js";
 import { Job } from "./job.js";
-import { Rejects } from "./rejects.js";
-import { Source } from "./source.js";
+import { keepHeapSmall } from "./small-heap.js";
+import { gunzip, sourcesOf, type Source } from "./source.js";
 
-/** The other rejected lines are only in the rejects file. */
-const NOTED_REJECTS_MAX = 10;
+/** A command keeps no other work waiting, so it gives a decoder more time than a node does. */
+const DECODING_TIME_FACTOR = 20;
 
-export interface ImportOptions extends ResumeOptions {
-  readonly format?: FileFormat;
-  readonly types?: string;
-  readonly rejects?: string;
-  readonly parallel: number;
+export interface ImportOptions extends RunOptions {
+  readonly key?: string;
+  readonly dryRun?: true;
+  readonly s3Endpoint?: string;
 }
 
-interface State {
-  /** Every line up to this one has been acknowledged by the server or is in the rejects file. */
-  line: number;
-  imported: number;
-  rejected: number;
-  rejectsBytes: number;
+interface Context {
+  readonly session: Session;
+  readonly job: Job;
+  readonly options: ImportOptions;
 }
 
-/** Rejects with CommandError if the import stops early, or if it has rejected any line. */
+interface Plan extends ImportPlan {
+  /** Set if the table has to be created. */
+  readonly definition: TableDefinition | undefined;
+}
+
+/** `name` is a table, or the file of a model. Rejects with CommandError if the import stops early, or rejects any line. */
 export async function importItems(
   session: Session,
   name: string,
-  path: string | undefined,
+  paths: readonly string[],
   options: ImportOptions,
 ): Promise<void> {
-  const format = options.format ?? (/\.csv(\.gz)?$/i.test(path ?? "") ? "csv" : undefined);
-  if (options.types !== undefined && format !== "csv") throw new CommandError("--types needs --format csv");
-  const types = options.types === undefined ? undefined : parseColumnTypes(options.types);
-  const table = await describeTable(session, name);
-  const source = new Source(session, path);
-  const { stats } = source;
-  // Standard input cannot be read again, so its rejected lines must not replace those of an earlier import.
-  const rejectsPath =
-    options.rejects ?? `${stats ? path : `${table.TableName}-${session.clock.wallMs()}`}.rejects.jsonl`;
-  if (stats && isSameFile(stats, rejectsPath))
-    throw new CommandError("--rejects must not be the file to import");
-  const checkpoint =
-    stats &&
-    new Checkpoint<State>(session, options.checkpoint ?? `${path}.checkpoint`, table, {
-      file: `${stats.ino} ${stats.size} ${stats.mtimeMs}`,
-      format: `${format ?? "json"} ${options.types ?? ""}`,
-      "rejects file": resolve(rejectsPath),
-    });
-  const state = (await checkpoint?.load(options)) ?? { line: 0, imported: 0, rejected: 0, rejectsBytes: 0 };
-  const before = { ...state };
-  checkpoint?.save(state);
-  const rejects = new Rejects(rejectsPath, state.rejectsBytes);
-  if (state.line > 0) session.note(`resuming after line ${state.line}`);
-
   const job = new Job(session, options);
-  const save = (isFinal = false): void => {
-    rejects.flush();
-    checkpoint?.save({ ...state, rejectsBytes: rejects.bytes }, { isFinal });
-  };
-  const onDone = ({ record, problem }: Line, refusal: string | undefined): void => {
-    const reason = problem ?? refusal;
-    if (reason === undefined) state.imported++;
-    else {
-      rejects.add(record, reason);
-      const lines =
-        record.lastLine > record.line ? `lines ${record.line} to ${record.lastLine}` : `line ${record.line}`;
-      if (++state.rejected - before.rejected <= NOTED_REJECTS_MAX) job.note(`${lines}: ${reason}`);
-    }
-    state.line = record.lastLine;
-    if (checkpoint?.isDue) save();
-    job.show(state.imported - before.imported, source.share);
-  };
-  const { parallel, timeout: timeoutMs } = options;
-  const writer = new BatchWriter(job.api, table, { parallel, timeoutMs, signal: job.signal, onDone });
-  const reader = new ItemReader(table, { format, types, afterLine: state.line });
-  const rejected = (): string =>
-    state.rejected === 0 ? "" : `; ${counted(state.rejected, "rejected line")} in ${rejects.path}`;
-
+  keepHeapSmall(job.signal);
+  const context = { session, job, options };
+  const results: ImportResult[] = [];
+  let run: ImportRun | undefined;
   await job.run(
     async () => {
-      try {
-        for await (const chunk of source.chunks(job.signal)) await writer.add(reader.read(chunk));
-        await writer.add(reader.end());
-      } finally {
-        // If reading fails, the lines that were already sent still count.
-        await writer.finish();
+      for (const plan of await plansOf(context, name, paths)) {
+        const table = await readyTable(context, plan);
+        run = options.dryRun ? undefined : await ImportRun.open(session, job, { ...plan, table }, options);
+        const result = await (run?.write() ?? rehearse(job, plan));
+        run = undefined;
+        if (result.rejected === 0) job.note(result.summary);
+        else results.push(result);
       }
-      rejects.flush();
-      checkpoint?.remove();
     },
-    () => {
-      if (state.line === 0) checkpoint?.remove();
-      else save(true);
-      const done =
-        state.line === 0 ? "" : `; done up to line ${state.line}, and perhaps some later lines${rejected()}`;
-      return checkpoint && done ? `${done}; run the same command to resume` : done;
-    },
+    (error) => [run?.stop(error) ?? "", ...results.map(({ summary }) => summary)].join("; "),
   );
-  const timing = job.timing(state.imported - before.imported);
-  const summary = `imported ${counted(state.imported, "item")} into table "${name}" ${timing}`;
-  if (state.rejected > 0) throw new CommandError(summary + rejected());
-  session.note(summary);
+  if (results.length > 0) throw new CommandError(results.map(({ summary }) => summary).join("; "));
 }
 
-function isSameFile(stats: Stats, path: string): boolean {
-  const other = statSync(path, { throwIfNoEntry: false });
-  return other?.ino === stats.ino && other.dev === stats.dev;
+async function plansOf(context: Context, name: string, paths: readonly string[]): Promise<Plan[]> {
+  const { session, job, options } = context;
+  const find = (all: readonly string[]): Promise<Source[]> =>
+    sourcesOf(session, all, { ...options, signal: job.signal });
+  const isFile =
+    paths.length === 0 && /\/|\.json/i.test(name) && statSync(name, { throwIfNoEntry: false })?.isFile();
+  const model = isFile ? await find([name]) : [];
+  const tables = model[0] && (await readerOf(context, model[0]).modelTables());
+  if (tables === undefined) {
+    // A table may have the name of a file.
+    if (isFile && (name.includes("/") || (await findTable(session.api, name)) === undefined))
+      throw new CommandError(`name the table first, as in "covey import TABLE ${name}"`);
+    return [await planOf(context, name, await find(paths), paths)];
+  }
+  if (tables.length > 1 && (options.rejects ?? options.checkpoint) !== undefined)
+    throw new CommandError("--rejects and --checkpoint are for one table; name it before the model");
+  const plans: Plan[] = [];
+  for (const table of tables) plans.push(await planOf(context, table.name, model, []));
+  return plans;
 }
+
+async function planOf(
+  context: Context,
+  name: string,
+  sources: readonly Source[],
+  paths: readonly string[],
+): Promise<Plan> {
+  const { session, job, options } = context;
+  const readers = sources.map((source) => readerOf(context, source));
+  const key = options.key === undefined ? undefined : parseKeyAttributes(options.key);
+  const existing = await findTable(session.api, name, job.signal);
+  if (existing) requireRegion(existing, session.region);
+  const definition = existing ? undefined : key ? { name, key } : await definitionIn(readers[0], name);
+  const table = existing ?? (createTableInput(definition!) as TableDescription);
+  const schema = keySchemaOf(table);
+  if (key && formatKeySchema({ ...schema, attributes: key }) !== formatKeySchema(schema))
+    throw new CommandError(`table "${name}" exists, and its key is ${formatKeySchema(schema)}`);
+  let hasCsv = false;
+  for (const reader of readers) {
+    const format = await reader.inspect(table);
+    hasCsv ||= format.startsWith("CSV");
+    if (options.dryRun) job.note(`${reader.file.name}: ${format}`);
+  }
+  if (options.types !== undefined && options.format !== "csv" && !hasCsv)
+    throw new CommandError("--types is only for CSV");
+  checkOneTable(readers);
+  if (key && !existing) await checkSomeItemFits(readers);
+  return { table, definition, paths, sources, readers };
+}
+
+async function definitionIn(reader: ItemReader | undefined, name: string): Promise<TableDefinition> {
+  const tables = await reader?.modelTables();
+  if (tables) return { ...chosenTable(tables, name), name };
+  throw new CommandError(
+    `there is no table "${name}"; to create it, name its key, as in --key id:S, or with a sort key, --key year:N,title:S`,
+  );
+}
+
+async function readyTable(
+  { session, job, options }: Context,
+  { table, definition }: Plan,
+): Promise<TableDescription> {
+  const waiting = { timeoutMs: options.timeout, signal: job.signal };
+  if (definition === undefined) {
+    // An earlier run may have been stopped while it created the table.
+    if (table.TableStatus === "CREATING" && !options.dryRun)
+      await untilActive(job.api, table.TableName!, waiting);
+    return table;
+  }
+  const indexes = (definition.globalIndexes ?? []).map((index) => `, index "${index.name}"`).join("");
+  const what = `table "${definition.name}" with key ${formatKeySchema(keySchemaOf(table))}${indexes}`;
+  if (!options.dryRun) await createTable(job.api, definition, waiting);
+  job.begin(`${options.dryRun ? "would create" : "created"} ${what}`);
+  return options.dryRun ? table : await describeTable(session, definition.name);
+}
+
+function readerOf({ job, options }: Context, source: Source): ItemReader {
+  const { format, encoding } = options;
+  const types = options.types === undefined ? undefined : parseColumnTypes(options.types);
+  const onNote = (text: string): void => job.note(text);
+  return new ItemReader(source, { format, encoding, types, gunzip, within, onNote, signal: job.signal });
+}
+
+const within: Within = (limitMs, work) => {
+  try {
+    return LAZY_FORMATS.within(DECODING_TIME_FACTOR * limitMs, work);
+  } catch (error) {
+    throw error instanceof CoveyError
+      ? new CommandError("this machine is too busy to decode the file")
+      : error;
+  }
+};

@@ -63,7 +63,7 @@ export class Job {
   }
 
   /** Rejects with CommandError for an expected failure, whose message ends with the result of `onFailure`. */
-  async run(work: () => Promise<void>, onFailure: () => string = () => ""): Promise<void> {
+  async run(work: () => Promise<void>, onFailure: (error: unknown) => string = () => ""): Promise<void> {
     const interrupt = (): void => this.#stopper.abort(new CommandError("interrupted", EXIT_INTERRUPTED));
     for (const name of SIGNALS) process.once(name, interrupt);
     try {
@@ -71,7 +71,7 @@ export class Job {
     } catch (error) {
       const failure = this.signal.aborted ? this.signal.reason : this.#explain(error);
       if (!(failure instanceof CommandError)) throw failure;
-      throw new CommandError(failure.message + onFailure(), failure.exitCode);
+      throw new CommandError(failure.message + onFailure(error), failure.exitCode);
     } finally {
       for (const name of SIGNALS) process.off(name, interrupt);
       this.#stopper.abort();

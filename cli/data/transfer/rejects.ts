@@ -43,14 +43,14 @@ export class Rejects {
     return this.#bytes;
   }
 
-  /** Throws CommandError. */
-  add({ line, lastLine, bytes }: InputRecord, reason: string): void {
+  /** `file` is for an import of several files. Throws CommandError. */
+  add({ line, lastLine, bytes }: InputRecord, reason: string, file: string | undefined): void {
     const original = bytes && Buffer.from(bytes);
     const content =
       original &&
       (isUtf8(original) ? { text: original.toString() } : { base64: original.toString("base64") });
     const entry = Buffer.from(
-      `${JSON.stringify({ line, ...(lastLine > line && { lastLine }), reason, ...content })}\n`,
+      `${JSON.stringify({ file, line, ...(lastLine > line && { lastLine }), reason, ...content })}\n`,
     );
     withFile(`write ${this.path}`, () =>
       writeFileSync((this.#descriptor ??= openSync(this.path, "a")), entry),

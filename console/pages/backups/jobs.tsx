@@ -8,6 +8,7 @@ const TITLES: Readonly<Record<BackupStatus["running"][number]["kind"], string>> 
   backup: "Backup of",
   restore: "Restore into",
   import: "Import into",
+  "bulk-load": "Bulk load into",
   export: "Export of",
   verification: "Verification of",
 };

@@ -69,11 +69,18 @@ export function HeatMap({ heat }: { readonly heat: RouteOutput<"heat"> }) {
       fz="xs"
       style={{ gridTemplateColumns: "auto minmax(0, 1fr)", gap: 6, fontVariantNumeric: "tabular-nums" }}
     >
-      <Stack justify="space-between" align="flex-end" lh={1}>
+      <Box
+        display="grid"
+        h={HEIGHT}
+        lh={0}
+        style={{ gridTemplateRows: `repeat(${rowCount}, 1fr)`, placeItems: "center end" }}
+      >
         {spread(rowCount).map((row) => (
-          <span key={row}>{row * partitionsPerRow}</span>
+          <span key={row} style={{ gridRow: row + 1 }}>
+            {row * partitionsPerRow}
+          </span>
         ))}
-      </Stack>
+      </Box>
       <canvas
         ref={canvas}
         width={columns.length}

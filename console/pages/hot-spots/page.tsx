@@ -16,6 +16,7 @@ import { CapacityList } from "./capacity.js";
 import { HeatMap } from "./heat-map.js";
 
 type Hot = RouteOutput<"hot">;
+type HotKey = Omit<Hot["keys"][number], "partition">;
 type Traffic = Omit<Hot["partitions"][number], "partition">;
 
 const ROWS_MAX = 10;
@@ -74,18 +75,34 @@ function Rankings({ hot }: { readonly hot: Hot }) {
   const partition = ({ partition }: { readonly partition: number }) => (
     <Anchor href={addressOf("/ring", { partition: String(partition) })}>{partition}</Anchor>
   );
+  const keyColumns = {
+    Key: (row: HotKey) => <KeyLink row={row} />,
+    Table: ({ table, index }: HotKey) => (index ? `${table} (${index})` : table),
+  };
+  const insights = (title: string, throttled: boolean) => {
+    const rows = hot.insights?.filter((row) => row.throttled === throttled) ?? [];
+    return (
+      rows.length > 0 && (
+        <Ranking
+          title={title}
+          rows={rows}
+          rowsMax={rows.length}
+          idOf={({ table, index, key }) => [table, index, key]}
+          columns={keyColumns}
+        />
+      )
+    );
+  };
   return (
     <>
       <Ranking
         title="Busiest keys"
         rows={hot.keys}
         idOf={({ table, index, partition, key }) => [table, index, partition, key]}
-        columns={{
-          Key: (row) => <KeyLink row={row} />,
-          Table: ({ table, index }) => (index ? `${table} (${index})` : table),
-          Partition: partition,
-        }}
+        columns={{ ...keyColumns, Partition: partition }}
       />
+      {insights("Contributor Insights: most throttled keys", true)}
+      {insights("Contributor Insights: most accessed keys", false)}
       <CapacityList tables={hot.tables} />
       <SimpleGrid cols={{ base: 1, md: 2 }}>
         <Ranking
@@ -105,7 +122,7 @@ function Rankings({ hot }: { readonly hot: Hot }) {
   );
 }
 
-function KeyLink({ row: { table, index, key } }: { readonly row: Hot["keys"][number] }) {
+function KeyLink({ row: { table, index, key } }: { readonly row: HotKey }) {
   if (key === undefined) return <Text c="dimmed">hidden: needs dynamodb:Scan</Text>;
   const texts = key.map(({ value }) => Object.values(value)[0] as string);
   const parameters = Object.fromEntries(texts.map((text, i) => [i === 0 ? "key" : `key${i + 1}`, text]));
@@ -125,11 +142,13 @@ function KeyLink({ row: { table, index, key } }: { readonly row: Hot["keys"][num
 function Ranking<Row extends Traffic>({
   title,
   rows,
+  rowsMax = ROWS_MAX,
   idOf,
   columns,
 }: {
   readonly title: string;
   readonly rows: readonly Row[];
+  readonly rowsMax?: number;
   /** Identifies a row, so that a focused link stays the same when the order changes. */
   readonly idOf: (row: Row) => unknown;
   readonly columns: Readonly<Record<string, (row: Row) => ReactNode>>;
@@ -158,7 +177,7 @@ function Ranking<Row extends Traffic>({
             </Table.Tr>
           </Table.Thead>
           <Table.Tbody>
-            {rows.slice(0, ROWS_MAX).map((row, i) => (
+            {rows.slice(0, rowsMax).map((row, i) => (
               // Hidden keys of one partition look alike.
               <Table.Tr key={ids.indexOf(ids[i]!) === i ? ids[i] : i}>
                 {Object.entries(columns).map(([name, cell], column) => (

@@ -219,7 +219,7 @@ export class Archiver {
     const unsettled = pins.find(([, { at }]) => at === undefined);
     if (unsettled !== undefined) return async () => void (await this.#settle(unsettled[0]));
     const second = Math.max(
-      archive.bases.length === 0 ? archive.start : 0,
+      archive.bases.length === 0 ? archive.start : (table!.recovery?.since ?? 0),
       isDamaged(archive) ? Math.max(archive.damagedUntil!, archive.bases.at(-1)!.end + 1) : 0,
       ...pins.map(([, { at }]) => at!.second),
     );

@@ -4,22 +4,27 @@ import { CoveyError } from "../../../core/errors.js";
 import type { Bucket, ListedObject } from "../../../core/object-store.js";
 import type { Compression } from "../store/backup-store.js";
 import type { LazyFormats } from "./import-lines.js";
-import { InvalidInput } from "./invalid-input.js";
+import { InvalidInput } from "../../../core/formats/invalid-input.js";
 
 /** DynamoDB's limit. */
 const FILES_MAX = 50_000;
 
-/** Lists the files under a prefix, except empty ones. Throws LimitExceededException, or the store's error. */
+/** Lists the files under a prefix, without empty ones and those under `except`. Throws LimitExceededException, or the store's error. */
 export async function listImportFiles(
   bucket: Bucket,
   prefix: string | undefined,
   signal: AbortSignal,
+  except?: string,
 ): Promise<ListedObject[]> {
   const files: ListedObject[] = [];
   for await (const file of bucket.list(prefix ?? "", {}, signal))
-    if (file.bytes > 0 && files.push(file) > FILES_MAX)
+    if (file.bytes > 0 && !(except && file.name.startsWith(except)) && files.push(file) > FILES_MAX)
       throw new CoveyError("LimitExceededException", `An import can have at most ${FILES_MAX} files`);
   return files;
+}
+
+export function bytesOfFiles(files: readonly ListedObject[]): number {
+  return files.reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
 export function digestOfFiles(files: readonly ListedObject[]): string {

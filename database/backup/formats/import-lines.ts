@@ -4,9 +4,11 @@
  * Source: "Amazon S3 import formats for DynamoDB" in the Amazon DynamoDB Developer Guide.
  */
 import { CsvError, csvFields } from "../../../core/csv-fields.js";
+import { InvalidInput, nameCounter, type Within } from "../../../core/formats/invalid-input.js";
+import { ValueSplitter } from "../../../core/formats/value-splitter.js";
 import { setAttribute, type AttributeValue, type MutableItem } from "../../../core/items/attribute-value.js";
+import { RecordSplitter, type Splitter } from "../../../core/record-splitter.js";
 import type { KeyAttribute } from "../../expressions/expressions.js";
-import { InvalidInput, nameCounter, type Within } from "./invalid-input.js";
 
 /** Limits how long one line of CSV can keep the event loop busy. */
 const COLUMNS_MAX = 10_000;
@@ -20,20 +22,28 @@ export interface ImportFormat {
   readonly keys: readonly KeyAttribute[];
 }
 
+/** The members of a record, as in JSON. Only bulk loads use any but `Item`. */
+export type ParsedRecord = Readonly<Record<string, unknown>> & { readonly Item: unknown };
+
 /** The parser of one file. Its methods throw InvalidInput. */
 export interface LineParser {
   /** Present if the file's first line is a header, which must then be passed here. */
   readonly readHeader?: (text: string) => void;
-  parse(text: string): unknown;
+  parse(text: string): ParsedRecord;
 }
 
-/** Loads the files of this folder that need a library. Most nodes never do. */
+/** Loads the files of core/formats that need a library. Most nodes never do. */
 export interface LazyFormats {
   readonly within: Within;
-  ion(): Promise<{ readonly parseIonLine: (text: string, within: Within) => unknown }>;
+  ion(): Promise<{ readonly parseIonLine: (text: string, within: Within) => ParsedRecord }>;
   zstd(): Promise<{
     readonly unzstd: (chunks: AsyncIterable<Uint8Array>, within: Within) => AsyncIterable<Uint8Array>;
   }>;
+}
+
+/** Returns a splitter for a new file. An item in JSON or Ion may share its line with others, or span many. */
+export function newSplitter({ name, delimiter }: Pick<ImportFormat, "name" | "delimiter">): Splitter {
+  return name === "CSV" ? new RecordSplitter(delimiter) : new ValueSplitter(name === "ION" ? "ion" : "json");
 }
 
 /** Loads the format's library, and returns a parser for a new file. */
@@ -50,15 +60,19 @@ export async function newLineParser(format: ImportFormat, lazy: LazyFormats): Pr
   }
 }
 
-function parseJsonLine(text: string): unknown {
-  let line: { readonly Item?: unknown } | null;
+function parseJsonLine(text: string): ParsedRecord {
+  if (text.trimStart().startsWith("["))
+    throw new InvalidInput(
+      'The line starts a JSON array, not an object with "Item"; load arrays with "covey import"',
+    );
+  let line: ParsedRecord | null;
   try {
     line = JSON.parse(text) as typeof line;
   } catch {
     throw new InvalidInput("The line is not valid JSON");
   }
   if (line?.Item === undefined || line.Item === null) throw new InvalidInput('The line has no member "Item"');
-  return line.Item;
+  return line;
 }
 
 function newCsvParser({ delimiter, header, keys }: ImportFormat): LineParser {
@@ -85,7 +99,7 @@ function newCsvParser({ delimiter, header, keys }: ImportFormat): LineParser {
         if (field === undefined || (field === "" && type !== undefined)) continue;
         setAttribute(item, counted(name), { [type ?? "S"]: field } as AttributeValue);
       }
-      return item;
+      return { Item: item };
     },
   };
 }

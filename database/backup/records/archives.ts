@@ -4,7 +4,7 @@
  */
 import { z } from "zod";
 import { CoveyError } from "../../../core/errors.js";
-import { formatTime } from "../../../core/format-time.js";
+import { formatRequestedTime, formatTime } from "../../../core/format-time.js";
 import type { Epoch } from "../../../core/ids.js";
 import type { SystemChange, SystemGroup } from "../../../replication/system-group/system-group.js";
 import { commitPlan } from "../../../replication/system-group/transact.js";
@@ -211,6 +211,7 @@ export class Archives {
   /**
    * Pins the seconds from `from` to `to` of a table's window (B13). Resolves to false if `alongWith` conflicts. Throws
    * InvalidRestoreTimeException unless one archive covers all these seconds, or if one of the two ends is uncertain (B19).
+   * Seconds that lack only the first base can be pinned too, and their point is pending until then.
    */
   pin(
     name: string,
@@ -219,12 +220,14 @@ export class Archives {
     alongWith: readonly SystemChange[] = [],
   ): Promise<boolean> {
     const plan = (): SystemChange[] => {
-      const point = pointIn(this.windowOf(table), span);
-      if (point === undefined) throw outsideWindow(table, span, this.windowOf(table));
+      const window = this.windowOf(table);
+      const source = pointIn(window, span) ?? this.#awaitedBase(table, span);
+      if (source === undefined) throw outsideWindow(table, span, window);
+      const latest = window.at(-1)?.to ?? this.end;
       for (const second of [span.from, span.to])
-        if (second !== this.windowOf(table).at(-1)!.to) checkCertain(this.round, second, this.#now());
-      const at = { baseStart: point.base.start, second: span.to };
-      return this.pinChanges(name, this.byId(point.archiveId)!, at);
+        if (second !== latest) checkCertain(this.round, second, this.#now());
+      const at = { baseStart: source.base.start, second: span.to };
+      return this.pinChanges(name, this.byId(source.archiveId)!, at);
     };
     return commitPlan(this.#group, plan, alongWith);
   }
@@ -295,6 +298,15 @@ export class Archives {
     return [...changes, this.#round.change("", { ...next, logs: Object.fromEntries(logs) })];
   }
 
+  /** Names the table's unfinished first base, if the seconds will be in the window as soon as that is complete (B13). */
+  #awaitedBase({ id }: TableDefinition, { from, to }: Span) {
+    const archive = this.openFor(id);
+    const recovery = archive && this.tableOf(archive)?.recovery;
+    if (archive?.start === undefined || archive.bases.length > 0 || recovery === undefined) return undefined;
+    const isLogged = Math.max(archive.start, archive.floor, recovery.since) <= from && to <= this.end;
+    return isLogged ? { archiveId: archive.id, base: { start: archive.start } } : undefined;
+  }
+
   #archivesOf({ id }: Pick<TableDefinition, "id">): Archive[] {
     const ended = this.endedFor(id);
     const open = this.openFor(id);
@@ -314,11 +326,14 @@ export class Archives {
   }
 }
 
+/** A window without a gap gets DynamoDB's message. */
 function outsideWindow({ name }: TableDefinition, wanted: Span, window: readonly Span[]): CoveyError {
   const spans = window.map(({ from, to }) => `from ${formatTime(from)} to ${formatTime(to)}`).join(", and ");
   const what = wanted.from === wanted.to ? "that time" : "that period";
   return new CoveyError(
     "InvalidRestoreTimeException",
-    `Table ${name} has no backup of ${what}. ${spans === "" ? "It has no restorable time yet" : `It can be restored ${spans}`}`,
+    window.length === 1
+      ? `RestoreDateTime '${formatRequestedTime(wanted.from)}' must be within EarliestRestorableDateTime '${formatTime(window[0]!.from)}' and LatestRestorableDateTime '${formatTime(window[0]!.to)}' for table '${name}'`
+      : `Table ${name} has no backup of ${what}. ${spans === "" ? "It has no restorable time yet" : `It can be restored ${spans}`}`,
   );
 }

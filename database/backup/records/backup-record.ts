@@ -14,9 +14,9 @@ import { tableSchema } from "../../tables/table-record.js";
 export type BackedUpTable = Omit<TableDefinition, "keyring">;
 
 const ID = /\d{14}-[0-9a-f]{8}/;
-const BACKUP_ARN = new RegExp(
-  `^arn:aws[a-z-]*:dynamodb:[a-z0-9-]+:\\d{12}:table/([\\w.-]{3,255})/backup/(${ID.source})$`,
-);
+/** DynamoDB checks the form of an ARN first, and then its parts. */
+const BACKUP_ARN_FORM = /^arn:[^:]+:[^:]+:[^:]*:[^:]*:table\/([\w.-]{3,255})\/backup\/([^/]{3,})$/;
+const BACKUP_ARN = /^arn:aws[a-z-]*:dynamodb:[a-z0-9-]+:\d{12}:table\/[^/]+\/backup\/\d{14}-[0-9a-fA-F]{8}$/;
 
 export const summarySchema = z.looseObject({
   /** The last part of the ARN: the creation time in milliseconds, and a part of `request`. Ids sort by time. */
@@ -97,10 +97,14 @@ export function backupArn(
   return `${tableArn(config, tableName)}/backup/${id}`;
 }
 
-/** Splits a backup's ARN. Throws ValidationException if it is invalid. */
-export function parseBackupArn(arn: string): Pick<BackupSummary, "tableName" | "id"> {
-  const [, tableName, id] = BACKUP_ARN.exec(arn) ?? [];
-  if (tableName === undefined || id === undefined) throw validationError(`Invalid Backup ARN: ${arn}`);
+/** Splits a backup's ARN. Throws ValidationException if it is invalid, with `problem` if only one of its parts is. */
+export function parseBackupArn(
+  arn: string,
+  problem = "BackupArn is not valid",
+): Pick<BackupSummary, "tableName" | "id"> {
+  const [, tableName, id] = BACKUP_ARN_FORM.exec(arn) ?? [];
+  if (tableName === undefined || id === undefined) throw validationError("Invalid Backup ARN");
+  if (!BACKUP_ARN.test(arn)) throw validationError(`Invalid Request: ${problem}`);
   return { tableName, id };
 }
 

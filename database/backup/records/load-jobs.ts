@@ -1,10 +1,9 @@
-/** The state of the two bulk jobs that fill a new table: restores and imports. */
+/** The state of the bulk jobs that fill a table: restores, imports and bulk loads. */
 import { z } from "zod";
 import { pointSchema } from "../objects/point.js";
 import type { JobKind } from "../../jobs/bulk/bulk-jobs.js";
 
 const loadSchema = z.object({
-  /** The new table. */
   tableName: z.string(),
   tableUuid: z.string(),
   /** The epoch of the last unsafe recovery before the job started. A later one may have lost loaded items. */
@@ -20,15 +19,18 @@ const restoreSchema = loadSchema.extend({
   cursor: z.string().optional(),
 });
 
+const placeSchema = z.object({
+  S3BucketOwner: z.string().optional(),
+  S3Bucket: z.string(),
+  S3KeyPrefix: z.string().optional(),
+});
+const compressionSchema = z.enum(["GZIP", "ZSTD", "NONE"]).optional();
+
 const importSchema = loadSchema.extend({
   /** The members of the request, which DescribeImport returns. */
   request: z.object({
     ClientToken: z.string().optional(),
-    S3BucketSource: z.object({
-      S3BucketOwner: z.string().optional(),
-      S3Bucket: z.string(),
-      S3KeyPrefix: z.string().optional(),
-    }),
+    S3BucketSource: placeSchema,
     InputFormat: z.enum(["DYNAMODB_JSON", "ION", "CSV"]),
     InputFormatOptions: z
       .object({
@@ -37,7 +39,7 @@ const importSchema = loadSchema.extend({
           .optional(),
       })
       .optional(),
-    InputCompressionType: z.enum(["GZIP", "ZSTD", "NONE"]).optional(),
+    InputCompressionType: compressionSchema,
     TableCreationParameters: z.unknown(),
   }),
   /** A digest of the names and sizes of the files that the caller was allowed to read. */
@@ -45,6 +47,8 @@ const importSchema = loadSchema.extend({
   /** The job continues with the file at this index, after this line. */
   file: z.number(),
   line: z.number(),
+  /** And after this many items of the next line. Release 0.1.0 drops this, and reports such a line as invalid. */
+  part: z.number().optional(),
   /** The size of the lines read so far, after decompression. */
   processedBytes: z.number(),
   errorCount: z.number(),
@@ -52,6 +56,46 @@ const importSchema = loadSchema.extend({
   firstError: z.string().optional(),
 });
 
+const bulkLoadSchema = loadSchema.extend({
+  /** The members of the request, which DescribeBulkOperation returns. */
+  request: z.object({
+    ClientToken: z.string().optional(),
+    InputS3Configuration: placeSchema.extend({
+      InputFormat: z.enum(["DYNAMODB_JSON", "ION"]),
+      InputCompressionType: compressionSchema,
+    }),
+    OutputS3Configuration: placeSchema.extend({
+      S3SseAlgorithm: z.string().optional(),
+      OutputType: z.array(z.enum(["ERROR", "CONDITION_CHECK_FAILURE"])),
+    }),
+    MaxWriteRequestUnits: z.number().optional(),
+    PerformanceTier: z.string().optional(),
+  }),
+  filesDigest: z.string(),
+  /** The names of the reports and the manifest begin with this. */
+  outputPrefix: z.string(),
+  /** The size of all files, and of the part that was read, before decompression. */
+  totalBytes: z.number(),
+  readBytes: z.number(),
+  /** The term of the first attempt. Nothing is written before it is saved. */
+  firstTerm: z.number().optional(),
+  /** The number of complete batches, and that of their last record. */
+  batchCount: z.number(),
+  lastRecord: z.number(),
+  hasDamagedFile: z.boolean().optional(),
+  processedCount: z.number(),
+  errorCount: z.number(),
+  /** The usage of the table, and of each index. */
+  itemBytes: z.number(),
+  indexBytes: z.array(
+    z.object({ kind: z.enum(["local", "global", "vector"]), name: z.string(), bytes: z.number() }),
+  ),
+  /** Why the job will fail, once all partitions refuse its puts. */
+  failure: z.object({ code: z.string(), message: z.string() }).optional(),
+});
+
+export type BulkLoadState = z.infer<typeof bulkLoadSchema>;
+export type BucketPlace = z.infer<typeof placeSchema>;
 export type LoadState = z.infer<typeof loadSchema>;
 export type RestoreState = z.infer<typeof restoreSchema>;
 export type ImportState = z.infer<typeof importSchema>;
@@ -67,6 +111,12 @@ export const IMPORTS: JobKind<ImportState> = {
   name: "import",
   state: importSchema,
   conflict: "ImportConflictException",
+};
+
+export const BULK_LOADS: JobKind<BulkLoadState> = {
+  name: "bulk-load",
+  state: bulkLoadSchema,
+  conflict: "IdempotentParameterMismatchException",
 };
 
 /** Names a restore's pin, or its hold on a backup. */

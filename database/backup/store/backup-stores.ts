@@ -22,6 +22,7 @@ import { parseRecord, type SystemGroup } from "../../../replication/system-group
 import { ArchiveKeys, NO_SECRET } from "./archive-keys.js";
 import type { BackupStore, Compression } from "./backup-store.js";
 import { SealedFolder } from "./sealed-folder.js";
+import { StoreUnusable } from "./store-errors.js";
 
 export const STORE_RECORD_KEY = "object-store";
 const recordSchema = z.object({ id: z.string(), keys: z.base64() });
@@ -99,7 +100,7 @@ export class BackupStores implements WrappedKeys {
       await this.own(signal);
       await this.#confirm(this.#record()!.id, signal);
     } catch (error) {
-      throw error instanceof ObjectStoreError ? unavailable(error.message) : error;
+      throw error instanceof ObjectStoreError ? new StoreUnusable(error.message) : error;
     }
   }
 
@@ -305,10 +306,8 @@ export class BackupStores implements WrappedKeys {
 
   async #requireMembers(storeId: string): Promise<void> {
     const members = await this.#options.membersWithout(storeId);
-    if (members.length > 0)
-      throw unavailable(
-        `${members.map(({ name }) => name).join(", ")} cannot use the object store: ${members[0]!.problem}`,
-      );
+    const names = members.map(({ name }) => name);
+    if (names.length > 0) throw new StoreUnusable(members[0]!.problem, names);
   }
 
   /**

@@ -21,11 +21,11 @@ import type { JobContext } from "../runner/job.js";
 import type { BulkRun, BulkWork } from "../bulk/bulk-job-driver.js";
 import { describeDataFile, manifestsOf, type DataFile } from "./export-manifests.js";
 import { bucketError, JobFailed } from "../bulk/job-failure.js";
+import { pinnedPoint } from "./pinned-point.js";
 
 /** A data file ends with the item that brings it to this size before compression. */
 const FILE_BYTES = 16 * 1024 * 1024;
 const SAVE_MS = 3_000;
-const PIN_POLL_MS = 200;
 
 type Options = Pick<JobContext, "clock" | "logger"> & { readonly backup: BackupServices };
 
@@ -68,17 +68,9 @@ class ExportRun {
     await this.#writeManifests();
   }
 
-  async #untilPinned(): Promise<Point> {
-    for (;;) {
-      const point = this.#options.backup.archives.pointOf(exportPinName(this.#run.job.id));
-      if (point === "lost")
-        throw new JobFailed("PointLost", "the table's archive ended before it had the time to export");
-      if (point !== "pending") return point;
-      await this.#run.pause(PIN_POLL_MS);
-      // Waiting for the store cannot crash a node, so takeovers during the wait do not count against the job.
-      if (this.#run.job.takeovers !== undefined) await this.#run.save({ takeovers: undefined });
-      await this.#showProgress();
-    }
+  #untilPinned(): Promise<Point> {
+    const pin = exportPinName(this.#run.job.id);
+    return pinnedPoint(this.#options.backup.archives, pin, this.#run, () => this.#showProgress());
   }
 
   async #writeData(point: Point): Promise<void> {
@@ -89,9 +81,8 @@ class ExportRun {
     if (job.state.second === undefined)
       await this.#run.save({ state: { ...job.state, second: point.second } });
     if (after === undefined) {
-      // Otherwise the bucket's folder could be created where a volume should be mounted (B18).
+      // While a volume is not mounted, the job must wait, and not take its bucket for missing (B18).
       await backup.stores.requireEverywhere(signal);
-      await this.#inBucket((bucket) => bucket.prepare(signal));
       await this.#put(exportFileName(job, "_started"), new Uint8Array());
     }
 

@@ -21,7 +21,7 @@ import type { BulkRun, BulkWork } from "../bulk/bulk-job-driver.js";
 import { JobFailed } from "../bulk/job-failure.js";
 import { TableLoader } from "./table-loader.js";
 
-const SAVE_INTERVAL_MS = 2_000;
+export const SAVE_INTERVAL_MS = 2_000;
 
 export interface LoadOptions extends JobContext {
   readonly backup: BackupServices;
@@ -91,13 +91,16 @@ export function loadWork<State extends LoadState>(
 }
 
 /** Returns the job's table, unless it has been deleted. */
-function liveEntry({ tableName, tableUuid }: LoadState, { tables }: LoadOptions): CatalogEntry | undefined {
+export function liveEntry(
+  { tableName, tableUuid }: LoadState,
+  { tables }: JobContext,
+): CatalogEntry | undefined {
   const entry = tables.byName(tableName);
   return entry?.table.uuid === tableUuid && entry.table.deletedAtMs === undefined ? entry : undefined;
 }
 
 /** Returns the job's table. Throws JobFailed if it can no longer be completed. */
-function checkedEntry(state: LoadState, options: LoadOptions): CatalogEntry {
+export function checkedEntry(state: LoadState, options: Omit<LoadOptions, "sweepTable">): CatalogEntry {
   const entry = liveEntry(state, options);
   if (entry === undefined) throw new JobFailed(CANCELLED, "The table was deleted before it was complete");
   if (options.lastRecovery() !== state.recoveryEpoch)

@@ -1,14 +1,13 @@
 /** Restores a backup or a point in time: reads the point's items from the object store and loads them. */
 import { decodeItem } from "../../../core/items/item-codec.js";
 import { itemSize } from "../../../core/items/item-size.js";
-import type { Point } from "../../backup/objects/point.js";
 import { readPoint } from "../../backup/objects/read-point.js";
 import type { JobUpdate } from "../bulk/bulk-jobs.js";
 import { restorePinName, type RestoreState } from "../../backup/records/load-jobs.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import type { BulkRun, BulkWork } from "../bulk/bulk-job-driver.js";
-import { JobFailed } from "../bulk/job-failure.js";
 import { loadWork, type ItemSink, type LoadOptions, type LoadSource } from "./load-run.js";
+import { pinnedPoint } from "./pinned-point.js";
 
 const CURSOR_CONTEXT = Buffer.from("restore cursor");
 
@@ -43,8 +42,13 @@ class RestoreSource implements LoadSource<RestoreState> {
     const { cursor: saved, ...state } = job.state;
     const after = saved === undefined ? undefined : openCursor(sink.table, saved);
     let { itemCount } = job;
+    const point =
+      state.backup?.point ??
+      (await pinnedPoint(backup.archives, restorePinName(job.id), this.#run, () =>
+        sink.checkpoint(() => ({})),
+      ));
     const store = await backup.stores.of(state.backup?.clusterId ?? backup.clusterId, signal);
-    for await (const page of readPoint(store, this.#point(), { ...backup, clock, signal, after })) {
+    for await (const page of readPoint(store, point, { ...backup, clock, signal, after })) {
       await pace();
       for (const json of page.items)
         await sink.step((loader) => {
@@ -59,14 +63,6 @@ class RestoreSource implements LoadSource<RestoreState> {
       }));
     }
     return { itemCount, fraction: 1, state };
-  }
-
-  #point(): Point {
-    const { id, state } = this.#run.job;
-    // The pinned second was restorable, so the point is never pending.
-    const point = state.backup?.point ?? this.#options.backup.archives.pointOf(restorePinName(id));
-    if (typeof point === "object") return point;
-    throw new JobFailed("PointLost", "The point in time is no longer in the table's archive");
   }
 }
 

@@ -4,6 +4,7 @@ import { CoveyError } from "../../../core/errors.js";
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { CanonicalItem } from "../../../core/items/item-codec.js";
+import type { Position } from "../../../core/position.js";
 import {
   forEachPartition,
   REPEATABLE,
@@ -80,38 +81,18 @@ export class TableLoader {
     const buffered = [...this.#buffer.values()];
     this.#buffer = new Map();
     this.#bufferedBytes = 0;
-    await this.#sendAll(buffered, LOAD_CONCURRENCY);
+    await sendByPartition(this.#partitions, buffered, (now, partition, puts) =>
+      this.#send(now, partition, puts),
+    );
   }
 
   /** Makes every partition refuse further loads, and waits until the global indexes have all rows. Safe to repeat. */
-  async end(): Promise<void> {
-    const partitions = this.#partitions;
-    const positions = await forEachPartition(partitions, END_CONCURRENCY, async (partition, now) => {
+  end(): Promise<void> {
+    return endLoad(this.#partitions, this.#table, this.#attempt.pause, async (partition, now) => {
       const result = await this.#load(now, partition, { term: FINAL_TERM, sequence: 0, puts: [] });
       if (result.kind !== "loaded") throw refusedBy(partition);
       return result.position;
     });
-    if (derivedDataOf(this.#table).globalIndexes.length === 0) return;
-    await forEachBounded([...positions], END_CONCURRENCY, ([partition, position]) =>
-      untilDelivered(partitions.anyDepth, partition, position, this.#attempt.pause),
-    );
-  }
-
-  async #sendAll(puts: readonly PutCommand[], concurrency: number): Promise<void> {
-    const now = this.#partitions.current;
-    const groups = new Map<PartitionId, PutCommand[]>();
-    for (const put of puts) {
-      const partition = now.map.of(tokenOfItemKey(put.key));
-      if (!groups.has(partition)) groups.set(partition, []);
-      groups.get(partition)!.push(put);
-    }
-    await forEachBounded([...groups], concurrency, ([partition, group]) =>
-      this.#send(now, partition, group).catch((error: unknown) => {
-        if (!(error instanceof MovedError)) throw error;
-        // Puts are safe to repeat.
-        return this.#sendAll(group, 1);
-      }),
-    );
   }
 
   async #send(partitions: Partitions, partition: PartitionId, all: readonly PutCommand[]): Promise<void> {
@@ -152,6 +133,42 @@ export class TableLoader {
   }
 }
 
+/** Calls `send` with each partition's puts, in their order. After a split, both halves get all of theirs again. */
+export async function sendByPartition<Put extends { readonly key: Uint8Array }>(
+  router: PartitionRouter,
+  puts: readonly Put[],
+  send: (partitions: Partitions, partition: PartitionId, puts: readonly Put[]) => Promise<void>,
+  concurrency = LOAD_CONCURRENCY,
+): Promise<void> {
+  const now = router.current;
+  const groups = new Map<PartitionId, Put[]>();
+  for (const put of puts) {
+    const partition = now.map.of(tokenOfItemKey(put.key));
+    if (!groups.has(partition)) groups.set(partition, []);
+    groups.get(partition)!.push(put);
+  }
+  await forEachBounded([...groups], concurrency, ([partition, group]) =>
+    send(now, partition, group).catch((error: unknown) => {
+      if (!(error instanceof MovedError)) throw error;
+      return sendByPartition(router, group, send, 1);
+    }),
+  );
+}
+
+/** Calls `sendLast` for every partition, and waits until the global indexes have all rows up to the positions that it returns. */
+export async function endLoad(
+  router: PartitionRouter,
+  table: TableDefinition,
+  pause: Attempt["pause"],
+  sendLast: (partition: PartitionId, partitions: Partitions) => Promise<Position>,
+): Promise<void> {
+  const positions = await forEachPartition(router, END_CONCURRENCY, sendLast);
+  if (derivedDataOf(table).globalIndexes.length === 0) return;
+  await forEachBounded([...positions], END_CONCURRENCY, ([partition, position]) =>
+    untilDelivered(router.anyDepth, partition, position, pause),
+  );
+}
+
 /** Returns as many of the first puts as fit in one command, and at least one. */
 function firstThatFit(puts: readonly PutCommand[]): readonly PutCommand[] {
   let bytes = 0;
@@ -159,7 +176,7 @@ function firstThatFit(puts: readonly PutCommand[]): readonly PutCommand[] {
   return count < 0 ? puts : puts.slice(0, Math.max(count, 1));
 }
 
-function refusedBy(partition: PartitionId): CoveyError {
+export function refusedBy(partition: PartitionId): CoveyError {
   return new CoveyError(
     "ServiceUnavailable",
     `partition ${partition} refused to load items, because another node took the job over or the table was deleted`,

@@ -159,7 +159,7 @@ export class BulkJobDriver<State> implements Job<BulkTask> {
     await jobs.refresh();
     const job = jobs.get(jobId);
     if (job === undefined || job.endedAtMs !== undefined) return undefined;
-    if (job.owner !== owner && job.version !== version) return undefined;
+    if ((job.owner ?? owner) !== owner && job.version !== version) return undefined;
     if ((job.owner ?? owner) === owner) return await jobs.update(job, { owner, takeovers: undefined });
     const takeovers = withTakeover(job);
     if (takeovers.count <= TAKEOVERS_MAX) return await jobs.update(job, { owner, takeovers });

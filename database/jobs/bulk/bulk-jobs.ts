@@ -1,5 +1,5 @@
 /**
- * The records of bulk jobs: restores, imports, exports and verifications. Each job has one record in the system group, which holds its
+ * The records of bulk jobs: restores, imports, bulk loads, exports and verifications. Each job has one record in the system group, which holds its
  * request, its cursor and, for 90 days after it has ended, its result. One more record lists the running jobs of all
  * kinds. Every start and end changes it, which makes the limits and the client tokens exact.
  */
@@ -53,6 +53,8 @@ export interface BulkJob<State = unknown> {
   /** Absent while the job is running. */
   readonly endedAtMs?: number;
   readonly failure?: JobFailure;
+  /** Set when a client asks the job to stop. It is the only change that leaves the job with its owner. */
+  readonly isCanceling?: boolean;
   /** How much of the work is done, from 0 to 1. */
   readonly fraction: number;
   /** Number of items written so far. */
@@ -71,14 +73,14 @@ export interface BulkJob<State = unknown> {
 }
 
 export type JobUpdate<State> = Partial<
-  Pick<BulkJob<State>, "fraction" | "itemCount" | "state" | "owner" | "takeovers">
+  Pick<BulkJob<State>, "fraction" | "itemCount" | "state" | "owner" | "takeovers" | "isCanceling">
 >;
 
 /** Commits `changes` atomically, possibly with changes of its own. Resolves to false on a conflict. */
 export type Commit = (changes: readonly SystemChange[]) => Promise<boolean>;
 
 export interface JobKind<State> {
-  readonly name: "restore" | "import" | "export" | "verification";
+  readonly name: "restore" | "import" | "bulk-load" | "export" | "verification";
   readonly state: z.ZodType<State>;
   /** The error for a token that was already used with other parameters. */
   readonly conflict: ErrorCode;
@@ -117,6 +119,7 @@ const jobSchema = z.looseObject({
   failure: z.object({ code: z.string(), message: z.string() }).exactOptional(),
   fraction: z.number(),
   itemCount: z.number(),
+  isCanceling: z.boolean().exactOptional(),
   tenant: z.string().exactOptional(),
   owner: z.string().exactOptional(),
   takeovers: z.object({ count: z.number(), fraction: z.number(), itemCount: z.number() }).optional(),
@@ -208,11 +211,17 @@ export class BulkJobs<State> {
     });
   }
 
-  /** Changes a running job. Resolves to undefined if its record is no longer at `job.version`. */
+  /** Changes a running job. Resolves to undefined if it has changed since, other than by `isCanceling`. */
   async update(job: BulkJob<State>, update: JobUpdate<State>): Promise<BulkJob<State> | undefined> {
     const next = { ...job, ...update };
     const version = await this.#options.group.compareAndSet([this.#replace(next)]);
-    return version === undefined ? undefined : { ...next, version };
+    if (version !== undefined) return { ...next, version };
+    if (job.isCanceling === true) return undefined;
+    await this.refresh();
+    const now = this.get(job.id);
+    const isOnlyCanceled =
+      now?.isCanceling === true && now.owner === job.owner && now.endedAtMs === undefined;
+    return isOnlyCanceled ? await this.update(now, update) : undefined;
   }
 
   /**
@@ -275,7 +284,11 @@ export class BulkJobs<State> {
     const job = all.find((one) => one.token?.value === value && !this.#endedBefore(one, TOKEN_MS));
     if (job === undefined || job.token!.digest === digest) return job;
     const { conflict, name } = this.#kind;
-    throw new CoveyError(conflict, `The client token was already used for a different ${name} request`);
+    const kind = name.charAt(0).toUpperCase() + name.slice(1);
+    throw new CoveyError(
+      conflict,
+      `${kind} conflict: Duplicate request detected with conflicting parameters`,
+    );
   }
 
   /** Returns the changes that delete expired records, and the oldest ones if there are too many. */
@@ -319,6 +332,7 @@ function encodeJson(value: unknown): Uint8Array {
 }
 
 function groupOf(kind: string, tenant: string | undefined): string {
+  if (kind === "bulk-load") return "bulk loads";
   if (kind === "import" || kind === "export") return "imports and exports";
   return tenant === undefined ? "restores and verifications of the administrator" : TENANT_RESTORES;
 }

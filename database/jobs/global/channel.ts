@@ -26,11 +26,11 @@ import { jsonList } from "../../responses/json-bytes.js";
 import type { Region } from "../../tables/shared-record.js";
 import type { GlobalJobContext } from "./global-task.js";
 
-/** A page costs both regions about as much as a write. So the more pages a round has, the longer changes gather for the next. */
+/** A page costs both regions about as much as a write. So we wait longer after a round with many pages, to batch more changes. */
 const PAUSE_PER_PAGE_MS = 25;
 const PAUSE_MS_MAX = 400;
 const LOG_CURSOR_MS = 1_000;
-/** A page in a shared request has this part of the size of a large one. */
+/** Size of a page in a shared request, as a fraction of a large page. */
 const SMALL_PAGE = 1 / 16;
 /** A partition that needs more pages than this in a row is far behind, and yields to clients (S25). */
 const EAGER_PAGES = 8;
@@ -58,7 +58,7 @@ class Source {
   /** The last value of `cursor` that the partition is known to have. */
   logged = NO_CURSOR;
   logAtMs = 0;
-  /** Whether rows may follow the cursor, apart from the page that is in flight. */
+  /** True if there may be unsent rows, not counting the page in flight. */
   hasRows = true;
   changedAtMs: number | undefined;
   isBusy = false;

@@ -99,14 +99,14 @@ export class GlobalChanger implements Job<ChangeTask> {
     return isSkipped || (hasSent && hasReceived && peer.state !== "creating");
   }
 
-  /** Applies the settings that the other regions have left behind, and then makes the table ordinary. */
+  /** Applies any pending settings from other regions, then turns the table into a non-global one. */
   #towardOrdinary(table: GlobalTable): TableDefinition | undefined {
     const isBusy = derivedIndexesOf(table.derived).some(({ index }) => index.state !== "active");
     try {
       const matched = this.#options.matchSettings(table);
       if (matched !== table) return matched;
     } catch (error) {
-      // A setting that does not fit is given up. The job's failures and the status have shown it until now.
+      // Drop a setting that cannot be applied. The job's failures and the status have already reported it.
       if (!(error instanceof CoveyError)) throw error;
     }
     return isBusy && pendingSettingsOf(table).length > 0 ? undefined : withoutRegions(table);

@@ -15,7 +15,7 @@ import { globalTask, type GlobalJobContext, type GlobalTask } from "./global-tas
 
 const PARTITION_CONCURRENCY = 4;
 const HOURS_PER_DAY = 24;
-/** What a tombstone's two rows take beside their keys. */
+/** Size of a tombstone's two rows, excluding their keys. */
 const TOMBSTONE_VALUE_BYTES = 64;
 
 /** The tombstones of one partition. */
@@ -128,7 +128,7 @@ export class GlobalCollector implements Job<GlobalTask> {
   ): Promise<GlobalTable> {
     const { regions, logger } = this.#context;
     const raised = await regions.change(table, (now) => {
-      // A new region or a new pass has other cursors than those that were read.
+      // A new region or a new pass invalidates the cursors that we read.
       if (now.derived.revision !== table.derived.revision) throw new StaleRevisionError();
       const gaps = [...now.derived.global.gaps, ...dropped.map(({ id }) => id)];
       return withRecord(withGlobal(now, { gaps }), { horizonMicros });

@@ -1,37 +1,70 @@
-/** What the operations on backups share: the member BackupArn, its permission, and the table of a request. */
-import { CoveyError } from "../../../core/errors.js";
-import { backupArn, parseBackupArn } from "../../backup/records/backup-record.js";
+/** What the operations on backups share: the checks of ARNs, the permission for a backup, and the table of a request. */
+import { CoveyError, validationError } from "../../../core/errors.js";
+import { backupArn, backupNotFound, parseBackupArn } from "../../backup/records/backup-record.js";
 import { statusOf, type TableDefinition } from "../../tables/table-definition.js";
+import { tableArn } from "../../tables/table-description.js";
 import type { Shape } from "../../validation/shape.js";
+import { tableNameOf } from "../../validation/table-name.js";
 import type { OperationPermission, Services } from "../operation.js";
 import type { Action } from "../permissions/table-permissions.js";
-import { checkArnScope } from "../resource-arn.js";
 
-export const BACKUP_ARN: Shape = { kind: "string", required: true, lengthMin: 37, lengthMax: 1024 };
+const ARN_LENGTHS = { lengthMin: 37, lengthMax: 1024 };
+export const BACKUP_ARN: Shape = { kind: "string", required: true, ...ARN_LENGTHS };
 
-/** Returns the permission for `action` on a backup, to which its table's policy and tags do not apply. */
-export function backupPermission(action: Action, arn: string, { config }: Services): OperationPermission {
-  return { action, resource: backupArn(config, parseBackupArn(arn)) };
+/** Builds the error that these operations have in DynamoDB for members that do not fit together. */
+export function invalidRequest(what: string): CoveyError {
+  return validationError(`Invalid Request: ${what}`);
 }
 
-/** Throws ValidationException if the ARN is invalid, and rejects another account's or region's like `checkArnScope`. */
-export function checkBackupArn(arn: string, operation: string, services: Services): void {
+/** For `checkFirst`. DynamoDB parses these ARNs before it checks that they are present and have the right length. */
+export function checkArnLength(input: unknown, kind: "Backup" | "Export" | "Import"): void {
+  const arn = (input as Readonly<Record<string, unknown>> | null)?.[`${kind}Arn`] ?? "";
+  if (typeof arn === "string" && (arn.length < ARN_LENGTHS.lengthMin || arn.length > ARN_LENGTHS.lengthMax))
+    throw validationError(`Invalid ${kind} ARN`);
+}
+
+/** Throws AccessDeniedException if the text is an ARN of another account. */
+export function checkAccount(arn: string, { config }: Services): void {
+  const [, account = config.accountId] = /^arn:[^:]+:[^:]+:[^:]*:([^:]*):./.exec(arn) ?? [];
+  if (account !== config.accountId) throw new CoveyError("AccessDeniedException", "Access is denied");
+}
+
+/** Whether the ARN has this cluster's region and account. */
+export function isOwnArn(arn: string, { config }: Services): boolean {
+  return arn.startsWith(tableArn(config, ""));
+}
+
+/** Returns the permission for `action` on a backup, to which its table's policy and tags do not apply. */
+export function backupPermission(action: Action, arn: string, services: Services): OperationPermission {
+  checkAccount(arn, services);
+  return { action, resource: backupArn(services.config, parseBackupArn(arn)) };
+}
+
+/** Throws CoveyError if the ARN is invalid, or that of another account or region. */
+export function checkBackupArn(arn: string, services: Services): void {
+  checkAccount(arn, services);
   parseBackupArn(arn);
-  checkArnScope(arn.slice(0, arn.lastIndexOf("/backup/")), operation, services);
+  if (!isOwnArn(arn, services)) throw backupNotFound(arn);
+}
+
+export function requireRecovery({ name, recovery }: TableDefinition): void {
+  if (recovery !== undefined) return;
+  const message = `Point in time recovery is not enabled for table '${name}'`;
+  throw new CoveyError("PointInTimeRecoveryUnavailableException", message);
 }
 
 /** Returns a table in any state. Throws TableNotFoundException, as these operations do in DynamoDB. */
-export function existingTable(name: string, { tables }: Services): TableDefinition {
-  const entry = tables.byName(name);
-  if (entry === undefined) throw new CoveyError("TableNotFoundException", `Table not found: ${name}`);
+export function existingTable(nameOrArn: string, { tables }: Services): TableDefinition {
+  const entry = tables.byName(tableNameOf(nameOrArn));
+  if (entry === undefined) throw new CoveyError("TableNotFoundException", `Table not found: ${nameOrArn}`);
   return entry.table;
 }
 
 /** Like `existingTable`, but throws TableInUseException if the table is being created or deleted. */
-export function activeTable(name: string, services: Services): TableDefinition {
-  const table = existingTable(name, services);
+export function activeTable(nameOrArn: string, services: Services): TableDefinition {
+  const table = existingTable(nameOrArn, services);
   const status = statusOf(table);
   if (status === "ACTIVE") return table;
   const change = status === "DELETING" ? "deleted" : "created";
-  throw new CoveyError("TableInUseException", `Table is being ${change}: ${name}`);
+  throw new CoveyError("TableInUseException", `Table is being ${change}: ${table.name}`);
 }

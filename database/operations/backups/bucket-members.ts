@@ -13,6 +13,9 @@ export const S3_PREFIX: Shape = { kind: "string", lengthMax: 1024 };
 
 const PAGE_SIZE_MAX = 25;
 export const PAGE_SIZE: Shape = { kind: "integer", javaType: "Integer", min: 1, max: PAGE_SIZE_MAX };
+/** The AWS SDK for Python refuses to send a shorter token, so ours is a job's id in hex, padded to this length. */
+const TOKEN_LENGTH = 112;
+export const HEX_TOKEN: Shape = { kind: "string", lengthMin: TOKEN_LENGTH, lengthMax: 1024 };
 
 interface BucketMembers {
   readonly S3Bucket: string;
@@ -67,9 +70,10 @@ export function jobToken(clientToken: string | undefined, context: RequestContex
 
 /** Generic messages for clients. The real ones can reveal the store's path, its objects or function names. */
 const FAILURE_MESSAGES: Partial<Record<string, string>> = {
-  S3NoSuchBucket: "The bucket does not exist",
+  S3NoSuchBucket: "The specified bucket does not exist",
   S3NoSuchKey: "A file was deleted or changed while the job ran, or is too large",
-  S3AccessDenied: "The object store refused access to the bucket, or to a name under the prefix",
+  S3AccessDenied:
+    "Access Denied: the object store refused access to the bucket, or to a name under the prefix",
   S3Unreachable: "The bucket could not be used for a day",
   DamagedObject: "A part of the table's backup is missing or damaged",
   InternalError: "The job failed because of an internal error",
@@ -91,7 +95,22 @@ export function pageOfJobs<Job extends BulkJob>(
   token: string | undefined,
   size = PAGE_SIZE_MAX,
 ): { readonly jobs: readonly Job[]; readonly NextToken: string | undefined } {
-  if (token !== undefined && !/^\d{14}-[0-9a-f]{8}$/.test(token)) throw validationError("Invalid NextToken");
+  if (token !== undefined && !/^\d{14}-[0-9a-f]{8}$/.test(token))
+    throw validationError("Invalid Request: Provided nextToken is invalid");
   const rest = token === undefined ? jobs : jobs.filter(({ id }) => id < token);
   return { jobs: rest.slice(0, size), NextToken: rest.length > size ? rest[size - 1]!.id : undefined };
+}
+
+/** Like `pageOfJobs`, for a token with the shape HEX_TOKEN. */
+export function pageWithHexToken<Job extends BulkJob>(
+  all: readonly Job[],
+  token: string | undefined,
+  size: number | undefined,
+) {
+  const { jobs, NextToken: next } = pageOfJobs(
+    all,
+    token && Buffer.from(token, "hex").toString().trim(),
+    size,
+  );
+  return { jobs, NextToken: next && Buffer.from(next.padEnd(TOKEN_LENGTH / 2)).toString("hex") };
 }

@@ -4,6 +4,7 @@ import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import type { Operation } from "../operation.js";
 import { onTable } from "../permissions/table-permissions.js";
+import { refuseMissingName } from "../tables/create-table.js";
 import { backupDetails } from "./backup-description.js";
 import { activeTable } from "./backup-members.js";
 import { beforeDeadline } from "./deadline.js";
@@ -28,6 +29,7 @@ export const createBackup: Operation<{ readonly TableName: string; readonly Back
       lengthMax: 255,
     },
   }),
+  checkFirst: refuseMissingName,
   permissions: onTable("dynamodb:CreateBackup"),
 
   async run({ TableName, BackupName: name }, context, services) {

@@ -9,7 +9,13 @@ import { jsonResponse } from "../../responses/json-bytes.js";
 import { structure } from "../../validation/shape.js";
 import type { Operation, Services } from "../operation.js";
 import { backupDescription, backupTypeOf } from "./backup-description.js";
-import { BACKUP_ARN, backupPermission, checkBackupArn } from "./backup-members.js";
+import {
+  BACKUP_ARN,
+  backupPermission,
+  checkArnLength,
+  checkBackupArn,
+  invalidRequest,
+} from "./backup-members.js";
 import { beforeDeadline } from "./deadline.js";
 
 export const deleteBackup: Operation<{ readonly BackupArn: string }> = {
@@ -21,10 +27,11 @@ export const deleteBackup: Operation<{ readonly BackupArn: string }> = {
   hasResponseBody: true,
   removes: () => true,
   shape: structure("DeleteBackupInput", { BackupArn: BACKUP_ARN }),
+  checkFirst: (input) => checkArnLength(input, "Backup"),
   permissions: ({ BackupArn }, services) => [backupPermission("dynamodb:DeleteBackup", BackupArn, services)],
 
   async run({ BackupArn: arn }, context, services) {
-    checkBackupArn(arn, this.name, services);
+    checkBackupArn(arn, services);
     const { group, backups, others } = services.backup;
     const limit = { attemptsMax: 16, message: `too many concurrent changes to one backup: ${arn}` };
     return await transact(group, limit, async () => {
@@ -63,7 +70,9 @@ function refuseIfKept(backup: BackupRecord, arn: string): void {
   // As in DynamoDB, someone who deletes a table cannot also delete its last backup.
   if (backupTypeOf(backup) === "SYSTEM" && backup.state === "available") {
     const expiry = new Date(backup.expiresAtMs!).toISOString();
-    throw validationError(`A system backup cannot be deleted. It expires on ${expiry}: ${arn}`);
+    throw invalidRequest(
+      `User is not allowed to delete the system backup with arn ${arn}. It will automatically expire on ${expiry}`,
+    );
   }
 }
 

@@ -2,7 +2,7 @@ import { jsonResponse } from "../../responses/json-bytes.js";
 import { structure } from "../../validation/shape.js";
 import type { Operation } from "../operation.js";
 import { backupDescription } from "./backup-description.js";
-import { BACKUP_ARN, backupPermission, checkBackupArn } from "./backup-members.js";
+import { BACKUP_ARN, backupPermission, checkArnLength, checkBackupArn } from "./backup-members.js";
 import { beforeDeadline } from "./deadline.js";
 
 export const describeBackup: Operation<{ readonly BackupArn: string }> = {
@@ -12,12 +12,13 @@ export const describeBackup: Operation<{ readonly BackupArn: string }> = {
   resultBytesMax: () => 0,
   hasResponseBody: true,
   shape: structure("DescribeBackupInput", { BackupArn: BACKUP_ARN }),
+  checkFirst: (input) => checkArnLength(input, "Backup"),
   permissions: ({ BackupArn }, services) => [
     backupPermission("dynamodb:DescribeBackup", BackupArn, services),
   ],
 
   async run({ BackupArn: arn }, context, services) {
-    checkBackupArn(arn, this.name, services);
+    checkBackupArn(arn, services);
     const { config, backup } = services;
     await backup.group.refresh();
     const record = backup.backups.byArn(arn)?.backup;

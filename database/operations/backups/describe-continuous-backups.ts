@@ -4,6 +4,7 @@ import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { onTable } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
+import { refuseMissingName } from "../tables/create-table.js";
 import { existingTable } from "./backup-members.js";
 
 export const describeContinuousBackups: Operation<{ readonly TableName: string }> = {
@@ -15,6 +16,7 @@ export const describeContinuousBackups: Operation<{ readonly TableName: string }
   resultBytesMax: () => 0,
   hasResponseBody: true,
   shape: structure("DescribeContinuousBackupsInput", { TableName: members.TABLE_NAME }),
+  checkFirst: refuseMissingName,
   permissions: onTable("dynamodb:DescribeContinuousBackups"),
 
   async run(request, _context, services) {

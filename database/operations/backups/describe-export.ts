@@ -5,7 +5,7 @@ import { tableArn } from "../../tables/table-description.js";
 import { structure } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
 import type { Operation } from "../operation.js";
-import { checkArnScope } from "../resource-arn.js";
+import { checkAccount, checkArnLength, isOwnArn } from "./backup-members.js";
 import { exportDescription } from "./export-description.js";
 
 const EXPORT_ARN = /^arn:aws[a-z-]*:dynamodb:[a-z0-9-]+:\d{12}:table\/([\w.-]{3,255})\/export\/([\w-]+)$/;
@@ -20,6 +20,7 @@ export const describeExport: Operation<{ readonly ExportArn: string }> = {
   shape: structure("DescribeExportInput", {
     ExportArn: { kind: "string", required: true, lengthMin: 37, lengthMax: 1024 },
   }),
+  checkFirst: (input) => checkArnLength(input, "Export"),
   permissions({ ExportArn }, { config }) {
     const { tableName, id } = partsOf(ExportArn);
     return [{ action: "dynamodb:DescribeExport", resource: exportArn(tableArn(config, tableName), id) }];
@@ -27,9 +28,9 @@ export const describeExport: Operation<{ readonly ExportArn: string }> = {
 
   async run({ ExportArn: arn }, _context, services) {
     const { tableName, id } = partsOf(arn);
-    checkArnScope(arn, this.name, services);
+    checkAccount(arn, services);
     const job = services.backup.exports.get(id);
-    if (job === undefined || tableNameOf(job.state.tableArn) !== tableName)
+    if (job === undefined || !isOwnArn(arn, services) || tableNameOf(job.state.tableArn) !== tableName)
       throw new CoveyError("ExportNotFoundException", `Export not found: ${arn}`);
     return jsonResponse({ ExportDescription: exportDescription(job, services) });
   },
@@ -37,6 +38,6 @@ export const describeExport: Operation<{ readonly ExportArn: string }> = {
 
 function partsOf(arn: string): { readonly tableName: string; readonly id: string } {
   const [, tableName, id] = EXPORT_ARN.exec(arn) ?? [];
-  if (tableName === undefined || id === undefined) throw validationError(`Invalid Export ARN: ${arn}`);
+  if (tableName === undefined || id === undefined) throw validationError("Invalid Export ARN");
   return { tableName, id };
 }

@@ -2,7 +2,7 @@ import { CoveyError } from "../../../core/errors.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import { structure } from "../../validation/shape.js";
 import type { Operation } from "../operation.js";
-import { checkArnScope } from "../resource-arn.js";
+import { checkAccount, checkArnLength, isOwnArn } from "./backup-members.js";
 import { importArn, importDescription, parseImportArn } from "./import-description.js";
 
 export const describeImport: Operation<{ readonly ImportArn: string }> = {
@@ -15,6 +15,7 @@ export const describeImport: Operation<{ readonly ImportArn: string }> = {
   shape: structure("DescribeImportInput", {
     ImportArn: { kind: "string", required: true, lengthMin: 37, lengthMax: 1024 },
   }),
+  checkFirst: (input) => checkArnLength(input, "Import"),
 
   permissions({ ImportArn: arn }, { config }) {
     const { tableName, id } = parseImportArn(arn);
@@ -23,9 +24,9 @@ export const describeImport: Operation<{ readonly ImportArn: string }> = {
 
   async run({ ImportArn: arn }, _context, services) {
     const { tableArn, tableName, id } = parseImportArn(arn);
-    checkArnScope(tableArn, this.name, services);
+    checkAccount(tableArn, services);
     const job = services.backup.imports.get(id);
-    if (job?.state.tableName !== tableName)
+    if (job?.state.tableName !== tableName || !isOwnArn(tableArn, services))
       throw new CoveyError("ImportNotFoundException", `The specified import was not found: ${arn}`);
     return jsonResponse({ ImportTableDescription: importDescription(services.config, job) });
   },

@@ -1,4 +1,5 @@
 import { CoveyError, validationError } from "../../../core/errors.js";
+import { formatRequestedTime } from "../../../core/format-time.js";
 import { checkObjectName } from "../../../core/object-store.js";
 import type { ExportFormat } from "../../backup/formats/export-lines.js";
 import type { Span } from "../../backup/records/archive-record.js";
@@ -15,11 +16,10 @@ import { jsonResponse } from "../../responses/json-bytes.js";
 import { keyNames, type TableDefinition } from "../../tables/table-definition.js";
 import { tableArn } from "../../tables/table-description.js";
 import { structure } from "../../validation/shape.js";
-import { tableNameOf } from "../../validation/table-name.js";
 import type { Operation, Services } from "../operation.js";
 import { permissionOn, targetOf } from "../permissions/table-permissions.js";
 import { checkArnScope } from "../resource-arn.js";
-import { activeTable } from "./backup-members.js";
+import { activeTable, checkAccount, invalidRequest, requireRecovery } from "./backup-members.js";
 import {
   CLIENT_TOKEN,
   clientBucket,
@@ -49,6 +49,9 @@ interface ExportRequest {
   };
 }
 
+const PERIOD_SECONDS_MIN = 15 * 60;
+const PERIOD_SECONDS_MAX = 24 * 3_600;
+
 export const exportTableToPointInTime: Operation<ExportRequest> = {
   name: "ExportTableToPointInTime",
   api: "DynamoDB",
@@ -73,12 +76,12 @@ export const exportTableToPointInTime: Operation<ExportRequest> = {
     S3Prefix: S3_PREFIX,
     S3SseAlgorithm: { kind: "string", values: ["AES256", "KMS"] },
     S3SseKmsKeyId: { kind: "unsupported", feature: "KMS keys for exports" },
-    ExportFormat: { kind: "string", values: ["DYNAMODB_JSON", "ION"] },
+    ExportFormat: { kind: "string", values: ["ION", "DYNAMODB_JSON"] },
     ExportType: { kind: "string", values: ["FULL_EXPORT", "INCREMENTAL_EXPORT"] },
     IncrementalExportSpecification: structure("IncrementalExportSpecification", {
       ExportFromTime: { kind: "timestamp" },
       ExportToTime: { kind: "timestamp" },
-      ExportViewType: { kind: "string", values: ["NEW_IMAGE", "NEW_AND_OLD_IMAGES"] },
+      ExportViewType: { kind: "string", values: ["NEW_AND_OLD_IMAGES", "NEW_IMAGE"] },
     }),
     FilterSpecification: { kind: "unsupported", feature: "Filtered exports" },
   }),
@@ -88,7 +91,9 @@ export const exportTableToPointInTime: Operation<ExportRequest> = {
   ],
 
   async run(request, context, services) {
+    checkAccount(request.TableArn, services);
     checkArnScope(request.TableArn, this.name, services);
+    if (request.TableArn.split("/").length > 2) throw invalidRequest("Table ARN is invalid.");
     checkTarget(request, services);
     const job = await services.backup.exports.start({
       token: jobToken(request.ClientToken, context),
@@ -115,12 +120,18 @@ function incrementalOf({
 }: ExportRequest): ExportState["incremental"] {
   if (ExportType !== "INCREMENTAL_EXPORT") {
     if (given === undefined) return undefined;
-    throw validationError("IncrementalExportSpecification requires the ExportType INCREMENTAL_EXPORT");
-  }
-  if (given?.ExportFromTime === undefined)
-    throw validationError(
-      "An incremental export requires IncrementalExportSpecification with ExportFromTime",
+    throw invalidRequest(
+      ExportType === undefined
+        ? "Export Type expected to be Incremental Export when incremental export specification is provided"
+        : "When Export Type is Full Export , Incremental Export Specification should not be provided",
     );
+  }
+  if (given === undefined)
+    throw invalidRequest(
+      "Incremental Export Specification expected when export type is set as Incremental Export",
+    );
+  if (given.ExportFromTime === undefined)
+    throw invalidRequest("ExportFromTime must be provided in IncrementalExportSpecification");
   if (ExportTime !== undefined)
     throw validationError("An incremental export takes ExportToTime instead of ExportTime");
   return { from: Math.floor(given.ExportFromTime), view: given.ExportViewType ?? "NEW_AND_OLD_IMAGES" };
@@ -133,13 +144,9 @@ async function prepare(
   services: Services,
 ): Promise<{ state: ExportState; commit: Commit }> {
   const { backup, config } = services;
+  const table = activeTable(request.TableArn, services);
   const incremental = incrementalOf(request);
-  const table = activeTable(tableNameOf(request.TableArn), services);
-  if (table.recovery === undefined)
-    throw new CoveyError(
-      "PointInTimeRecoveryUnavailableException",
-      `Point in time recovery is not enabled for table '${table.name}'`,
-    );
+  requireRecovery(table);
   const state: ExportState = {
     tableArn: tableArn(config, table.name),
     tableUuid: table.uuid,
@@ -169,19 +176,61 @@ async function prepare(
 
   const to = time === undefined ? await backup.archiver.rounds.nextSecond() : Math.floor(time);
   const span = { from: incremental?.from ?? to, to };
-  if (span.from > to)
-    throw new CoveyError("InvalidExportTimeException", "ExportFromTime must not be after ExportToTime");
-  // A time that has passed may be later than the last round.
   const hasPassed = time === undefined || to * 1000 <= backup.changes.clusterMs();
+  // After the clocks were ahead, the window can end in the future (B19).
+  const isFuture = !hasPassed && to > backup.archives.end;
+  if (incremental !== undefined) checkPeriod(span, isFuture, table, services);
+  else if (isFuture || predates(to, table, services)) throw invalidTime("Export Time is invalid");
+  // A time that has passed may be later than the last round.
   if (hasPassed && backup.archives.openFor(table.id) !== undefined)
     await backup.archiver.rounds.untilPassed(to);
   return { state: { ...state, second: to }, commit: pinning(pin, table, span, services) };
 }
 
+/** Whether the table did not exist yet. Its archive counts too, because the clock that dated the table may have been ahead. */
+function predates(second: number, table: TableDefinition, { backup: { archives } }: Services): boolean {
+  const earliest = archives.windowOf(table)[0]?.from ?? archives.openFor(table.id)?.start ?? Infinity;
+  return second < Math.min(Math.floor(table.createdAtMs / 1000), earliest);
+}
+
+function checkPeriod(
+  { from, to }: Span,
+  isFuture: boolean,
+  table: TableDefinition,
+  services: Services,
+): void {
+  const { anyExportPeriod } = services.config;
+  const period = "Incremental export period";
+  if (predates(from, table, services))
+    throw invalidTime(
+      `${period} from time cannot be less than the table creation time : ${formatRequestedTime(from)}`,
+    );
+  if (isFuture)
+    throw invalidTime(
+      `${period} to time cannot be greater than the current time : ${formatRequestedTime(to)}`,
+    );
+  if (anyExportPeriod && from <= to) return;
+  if (from >= to)
+    throw invalidTime(
+      `${period} from time should not be greater or equal to incremental export period to time`,
+    );
+  const difference = "Difference between export period from time and export period to time";
+  if (to - from < PERIOD_SECONDS_MIN) throw invalidTime(`${difference} is less than 15 minutes`);
+  if (to - from > PERIOD_SECONDS_MAX) throw invalidTime(`${difference} is more than 24 hours`);
+}
+
 function pinning(name: string, table: TableDefinition, span: Span, { backup }: Services): Commit {
   return (changes) =>
     backup.archives.pin(name, table, span, changes).catch((error: unknown) => {
-      const isOutside = error instanceof CoveyError && error.code === "InvalidRestoreTimeException";
-      throw isOutside ? new CoveyError("InvalidExportTimeException", error.message) : error;
+      if (!(error instanceof CoveyError) || error.code !== "InvalidRestoreTimeException") throw error;
+      // Other messages explain a gap or wrong clocks, which DynamoDB does not have.
+      const isOutside = error.message.startsWith("RestoreDateTime");
+      throw invalidTime(
+        isOutside ? "Point in Time Recovery is not available for specified export time" : error.message,
+      );
     });
+}
+
+function invalidTime(message: string): CoveyError {
+  return new CoveyError("InvalidExportTimeException", message);
 }

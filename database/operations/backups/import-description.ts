@@ -11,7 +11,7 @@ const IMPORT_ARN = /^(arn:aws[a-z-]*:dynamodb:[a-z0-9-]+:\d{12}:table\/([\w.-]{3
 /** Throws ValidationException if the ARN is invalid. */
 export function parseImportArn(arn: string): { tableArn: string; tableName: string; id: string } {
   const [, tableArn, tableName, id] = IMPORT_ARN.exec(arn) ?? [];
-  if (id === undefined) throw validationError(`Invalid Import ARN: ${arn}`);
+  if (id === undefined) throw validationError("Invalid Import ARN");
   return { tableArn: tableArn!, tableName: tableName!, id };
 }
 

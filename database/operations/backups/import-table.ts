@@ -1,7 +1,7 @@
 import { validationError } from "../../../core/errors.js";
 import { checkObjectName, ObjectStoreError, type ListedObject } from "../../../core/object-store.js";
 import { digestOfFiles, listImportFiles } from "../../backup/formats/import-files.js";
-import type { ImportRequest } from "../../backup/records/load-jobs.js";
+import type { BucketPlace, ImportRequest } from "../../backup/records/load-jobs.js";
 import type { RequestContext } from "../../database.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import { tableArn } from "../../tables/table-description.js";
@@ -95,7 +95,7 @@ export const importTable: Operation<ImportTableRequest> = {
       prepare: async () => {
         const table = await newTable(request.TableCreationParameters, services);
         const creation = tables.creation({ ...table, isLoading: true });
-        const filesDigest = digestOfFiles(await allowedFiles(request, context, services));
+        const filesDigest = digestOfFiles(await allowedFiles(request.S3BucketSource, context, services));
         const target = {
           tableName: table.name,
           tableUuid: table.uuid,
@@ -115,7 +115,7 @@ export const importTable: Operation<ImportTableRequest> = {
 function checkFormatOptions({ InputFormat: format, InputFormatOptions: options }: ImportRequest): void {
   if (options?.Csv !== undefined && format !== "CSV")
     throw validationError(
-      `Invalid Request: Unsupported InputFormatOptions for the given input format: ${format}`,
+      `Invalid Request: Unsupported InputFormatOptions for the given input format: ${format}.`,
     );
   const header = options?.Csv?.HeaderList ?? [];
   if (new Set(header).size < header.length)
@@ -128,8 +128,8 @@ function checkFormatOptions({ InputFormat: format, InputFormatOptions: options }
  * Lists the files to import, and checks that the caller may read each one. The job reads no others. As in DynamoDB, a
  * bucket that is missing or forbidden fails the job rather than the request.
  */
-async function allowedFiles(
-  { S3BucketSource: source }: ImportRequest,
+export async function allowedFiles(
+  source: BucketPlace,
   context: RequestContext,
   services: Services,
 ): Promise<readonly ListedObject[]> {

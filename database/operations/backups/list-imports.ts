@@ -4,7 +4,7 @@ import { structure } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
 import type { Operation } from "../operation.js";
 import { checkArnScope } from "../resource-arn.js";
-import { PAGE_SIZE, pageOfJobs } from "./bucket-members.js";
+import { HEX_TOKEN, PAGE_SIZE, pageWithHexToken } from "./bucket-members.js";
 import { importSummary } from "./import-description.js";
 
 interface ListImportsRequest {
@@ -12,9 +12,6 @@ interface ListImportsRequest {
   readonly PageSize?: number;
   readonly NextToken?: string;
 }
-
-/** The AWS SDK for Python refuses to send a shorter token, so ours is a job's id in hex, padded to this length. */
-const TOKEN_LENGTH = 112;
 
 export const listImports: Operation<ListImportsRequest> = {
   name: "ListImports",
@@ -26,7 +23,7 @@ export const listImports: Operation<ListImportsRequest> = {
   shape: structure("ListImportsInput", {
     TableArn: { kind: "string", lengthMin: 1, lengthMax: 1024 },
     PageSize: PAGE_SIZE,
-    NextToken: { kind: "string", lengthMin: TOKEN_LENGTH, lengthMax: 1024 },
+    NextToken: HEX_TOKEN,
   }),
   permissions: ({ TableArn: arn = "*" }, { config }) => [
     { action: "dynamodb:ListImports", resource: tableArn(config, tableNameOf(arn)) },
@@ -37,14 +34,10 @@ export const listImports: Operation<ListImportsRequest> = {
     const all = services.backup.imports
       .list()
       .filter(({ state }) => arn === undefined || state.tableName === tableNameOf(arn));
-    const { jobs, NextToken: next } = pageOfJobs(
-      all,
-      token && Buffer.from(token, "hex").toString().trim(),
-      size,
-    );
+    const { jobs, NextToken } = pageWithHexToken(all, token, size);
     return jsonResponse({
       ImportSummaryList: jobs.map((job) => importSummary(services.config, job)),
-      NextToken: next && Buffer.from(next.padEnd(TOKEN_LENGTH / 2)).toString("hex"),
+      NextToken,
     });
   },
 };

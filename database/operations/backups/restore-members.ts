@@ -14,6 +14,7 @@ import type { OperationPermission, Services } from "../operation.js";
 import { newTable } from "../tables/create-table.js";
 import { creationRequest, type RestoreRequest } from "../tables/table-copy.js";
 import { beforeDeadline } from "./deadline.js";
+import { checkOverrides } from "./restore-overrides.js";
 
 export const OVERRIDES: Readonly<Record<string, Shape>> = {
   BillingModeOverride: tableMembers.BILLING_MODE,
@@ -60,6 +61,7 @@ export async function startRestore(
     tenant: context.tenant,
     prepare: async (id) => {
       const source = await find(id);
+      checkOverrides(source.definition, request);
       await beforeDeadline(context, services, (signal) => backup.stores.requireEverywhere(signal));
       const defined = await newTable(creationRequest(source.definition, request), services);
       refuseTakenName(name, services);
@@ -78,13 +80,14 @@ export async function startRestore(
       "TableNotFoundException",
       `The restore had started, but its table was deleted: ${name}`,
     );
-  return jsonResponse({ TableDescription: describeTable(config, table, statusOf(table)) });
+  // A retry gets the response of the first attempt, with its RestoreSummary, even if the restore has ended since.
+  return jsonResponse({ TableDescription: describeTable(config, { ...table, isLoading: true }, "CREATING") });
 }
 
 function refuseTakenName(name: string, { tables }: Services): void {
   const table = tables.byName(name)?.table;
   if (table === undefined) return;
-  if (statusOf(table) === "ACTIVE")
+  if (statusOf(table) !== "CREATING")
     throw new CoveyError("TableAlreadyExistsException", `Table already exists: ${name}`);
-  throw new CoveyError("TableInUseException", `Table is being created or deleted: ${name}`);
+  throw new CoveyError("TableInUseException", `Table is being created: ${name}`);
 }

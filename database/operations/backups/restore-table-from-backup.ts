@@ -5,9 +5,10 @@ import { structure } from "../../validation/shape.js";
 import * as tableMembers from "../../validation/table-members.js";
 import type { Operation } from "../operation.js";
 import type { RestoreRequest } from "../tables/table-copy.js";
-import { BACKUP_ARN, backupPermission, checkBackupArn } from "./backup-members.js";
+import { BACKUP_ARN, backupPermission, checkArnLength, checkBackupArn } from "./backup-members.js";
 import { beforeDeadline } from "./deadline.js";
 import { OVERRIDES, startRestore, targetPermissions } from "./restore-members.js";
+import { checkRestoreFirst } from "./restore-overrides.js";
 
 const ACTION = "dynamodb:RestoreTableFromBackup";
 
@@ -23,6 +24,10 @@ export const restoreTableFromBackup: Operation<RestoreRequest & { readonly Backu
     BackupArn: BACKUP_ARN,
     ...OVERRIDES,
   }),
+  checkFirst(input) {
+    checkArnLength(input, "Backup");
+    checkRestoreFirst(input, "RestoreTableFromBackup");
+  },
   permissions: (request, services) => [
     backupPermission(ACTION, request.BackupArn, services),
     { action: ACTION, resource: tableArn(services.config, request.TargetTableName) },
@@ -32,7 +37,7 @@ export const restoreTableFromBackup: Operation<RestoreRequest & { readonly Backu
   async run(request, context, services) {
     const { BackupArn: arn } = request;
     const { backups, group } = services.backup;
-    checkBackupArn(arn, this.name, services);
+    checkBackupArn(arn, services);
     return await startRestore(request, context, services, async (jobId) => {
       const found = await beforeDeadline(context, services, (signal) => backups.find(arn, signal));
       const { summary, definition, point, clusterId } = found;

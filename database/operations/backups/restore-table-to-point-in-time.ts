@@ -1,4 +1,3 @@
-import { CoveyError, validationError } from "../../../core/errors.js";
 import { restorePinName } from "../../backup/records/load-jobs.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
@@ -8,9 +7,11 @@ import { tableNameOf } from "../../validation/table-name.js";
 import type { Operation, Services } from "../operation.js";
 import { permissionOn, targetOf } from "../permissions/table-permissions.js";
 import { checkArnScope } from "../resource-arn.js";
+import { refuseMissingName } from "../tables/create-table.js";
 import type { RestoreRequest } from "../tables/table-copy.js";
-import { activeTable } from "./backup-members.js";
+import { activeTable, invalidRequest, requireRecovery } from "./backup-members.js";
 import { OVERRIDES, startRestore, targetPermissions } from "./restore-members.js";
+import { checkRestoreFirst } from "./restore-overrides.js";
 
 interface PointInTimeRequest extends RestoreRequest {
   readonly SourceTableArn?: string;
@@ -42,6 +43,7 @@ export const restoreTableToPointInTime: Operation<PointInTimeRequest> = {
     RestoreDateTime: { kind: "timestamp" },
     ...OVERRIDES,
   }),
+  checkFirst: (input) => checkRestoreFirst(input, "RestoreTableToPointInTime"),
   permissions: (request, services) => [
     permissionOn("dynamodb:RestoreTableToPointInTime", targetOf(services, sourceOf(request))),
     ...targetPermissions(request, services),
@@ -51,16 +53,18 @@ export const restoreTableToPointInTime: Operation<PointInTimeRequest> = {
     const source = sourceOf(request);
     checkArnScope(source, this.name, services);
     const { RestoreDateTime: time, UseLatestRestorableTime: isLatest = false } = request;
-    if (isLatest === (time !== undefined))
-      throw validationError("Invalid Request: Specify either RestoreDateTime or UseLatestRestorableTime");
+    if (isLatest && time !== undefined)
+      throw invalidRequest(
+        "Both RestoreDateTime and UseLatestRestorableTime cannot be set for point-in-time restore request. Please specify either RestoreDateTime time or UseLatestRestorableTime",
+      );
     return await startRestore(request, context, services, async (jobId) => {
       const table = activeTable(tableNameOf(source), services);
-      if (table.recovery === undefined)
-        throw new CoveyError(
-          "PointInTimeRecoveryUnavailableException",
-          `Point in time recovery is not enabled for table '${table.name}'`,
+      if (!isLatest && time === undefined)
+        throw invalidRequest(
+          "Either one of RestoreDateTime or UseLatestRestorableTime must be specified, but not both",
         );
-      const second = await secondToRestore(table, time, services);
+      requireRecovery(table);
+      const second = await (time === undefined ? latestSecond(table, services) : secondAt(time, services));
       const span = { from: second, to: second };
       return {
         definition: table,
@@ -73,19 +77,33 @@ export const restoreTableToPointInTime: Operation<PointInTimeRequest> = {
 
 /** Returns the name or ARN of the source table. */
 function sourceOf({ SourceTableArn: arn, SourceTableName: name }: PointInTimeRequest): string {
-  if ((arn === undefined) === (name === undefined))
-    throw validationError("Invalid Request: Specify either SourceTableArn or SourceTableName");
+  refuseMissingName({ TableName: arn ?? name });
+  if (arn !== undefined && name !== undefined)
+    throw invalidRequest("Must provide exactly one of: sourceTableArn, sourceTableName");
   return (arn ?? name)!;
 }
 
-/** Returns the requested second, or the latest one. The pin checks that it can be restored. */
-async function secondToRestore(
+/** Returns the latest restorable second. If there is none yet, returns the end of the log, for which the job then waits (B13). */
+async function latestSecond(
   table: TableDefinition,
-  time: number | undefined,
   { backup: { archives, archiver } }: Services,
 ): Promise<number> {
-  if (time === undefined) return archives.windowOf(table).at(-1)?.to ?? 0;
-  // An idle cluster has only one round a minute, but every past second should be restorable.
-  if (Math.floor(time) > archives.end) await archiver.advance();
-  return Math.floor(time);
+  const latest = archives.windowOf(table).at(-1)?.to;
+  if (latest !== undefined) return latest;
+  await archiver.start(table);
+  const start = archives.openFor(table.id)?.start ?? 0;
+  await archiver.rounds.untilPassed(Math.max(start, table.recovery!.since));
+  return archives.end;
+}
+
+/** An idle cluster has only one round a minute, but every past second should be restorable. The pin checks that it is. */
+async function secondAt(
+  time: number,
+  { backup: { archives, archiver, changes } }: Services,
+): Promise<number> {
+  const second = Math.floor(time);
+  if (second > archives.end) await archiver.advance();
+  // That round may have begun before the request.
+  if (archives.hasOpen && second * 1_000 <= changes.clusterMs()) await archiver.rounds.untilPassed(second);
+  return second;
 }

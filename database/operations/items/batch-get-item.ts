@@ -194,7 +194,9 @@ function admitted(
   context: RequestContext,
   { capacity }: Services,
 ): readonly PartitionRead[] {
-  const accesses = reads.flatMap(({ table, positions }) => positions.map(() => accessOf(table, 1)));
+  const accesses = reads.flatMap(({ asked, table, positions }) =>
+    positions.map((i) => accessOf(table, 1, asked.keys[i])),
+  );
   const isAdmitted = capacity.admitSome(accesses, context);
   if (!isAdmitted.includes(false)) return reads;
   let next = 0;
@@ -206,8 +208,8 @@ function admitted(
   });
 }
 
-function accessOf(table: TableDefinition, keyCount: number): Access {
-  return { direction: "read", table, units: keyCount * READ_UNITS_MIN };
+function accessOf(table: TableDefinition, keyCount: number, item?: Item): Access {
+  return { direction: "read", table, units: keyCount * READ_UNITS_MIN, item };
 }
 
 function unitsOf({ request }: TableKeys, items: Iterable<FoundItem | undefined>): number {

@@ -130,11 +130,11 @@ export const batchWriteItem: Operation<BatchWriteItemRequest> = {
     const tables = tablesOf(services.tables, request.RequestItems);
     const placed = writes.map((write) => place(write, tables.get(write.tableName)!, context));
     refuseDuplicates(placed);
-    // Refuse before any other table is written. A retry must reach the partitions, which know its first outcome.
+    // Reject the whole batch if a table is frozen. Skip this for retries, because the first attempt may have succeeded.
     if (context.retry !== true) tables.forEach(refuseIfFrozen);
     for (const { table, address, item } of placed)
       services.traffic.countItem("writes", table, address.token, item);
-    const accesses = placed.map(({ table, command }) => writeAccess(table, command));
+    const accesses = placed.map(({ table, command, item }) => writeAccess(table, command, item));
     const isAdmitted = services.capacity.admitSome(accesses, context);
 
     const awaitedKeys: Uint8Array[] = [];

@@ -78,7 +78,10 @@ export async function runGetItem<T>(
   refusePathsIntoKeys(table, projection?.paths);
 
   services.traffic.countItem("reads", table, address.token, key);
-  const access = services.capacity.admit({ direction: "read", table, units: READ_UNITS_MIN }, context);
+  const access = services.capacity.admit(
+    { direction: "read", table, units: READ_UNITS_MIN, item: key },
+    context,
+  );
   const read = { keys: [itemKey(address)], clauses };
   const items = await readItems(read, readOptions(request, context), services);
   countItems(context, items);

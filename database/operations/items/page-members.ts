@@ -91,8 +91,8 @@ export function startKeyValues(request: PageMembers): () => Item | undefined {
   }
 }
 
-export function pageAccess({ table, index }: ReadSource): Access {
-  return { direction: "read", table, index, units: READ_UNITS_MIN };
+export function pageAccess({ table, index }: ReadSource, partitionKeys?: Access["partitionKeys"]): Access {
+  return { direction: "read", table, index, units: READ_UNITS_MIN, partitionKeys };
 }
 
 /** Reports to the node's admission what a page has read (S23). */

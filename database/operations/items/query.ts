@@ -1,4 +1,3 @@
-import { compareBytes, keyAfter } from "../../../core/bytes.js";
 import { validationError } from "../../../core/errors.js";
 import type { PageRequest } from "../../commands/read-request.js";
 import type { Page } from "../../commands/read-result.js";
@@ -10,9 +9,8 @@ import {
   type KeyAttribute,
   type KeyTerms,
 } from "../../expressions/expressions.js";
-import { type KeyRange } from "../../records/record-key.js";
-import { queryRange, schemaOf, type QueryRange } from "../../tables/query-range.js";
-import { startKeyOf, type StartKey } from "../../tables/start-key.js";
+import { queryRange, schemaOf } from "../../tables/query-range.js";
+import { startKeyOf } from "../../tables/start-key.js";
 import * as members from "../../validation/members.js";
 import { refusePathsIntoKeys } from "../../validation/path-check.js";
 import {
@@ -34,6 +32,7 @@ import {
   startKeyValues,
   type PageMembers,
 } from "./page-members.js";
+import { endsRange, rangeAfter, type QueryPlan } from "./query-pages.js";
 import {
   checkProjected,
   needsItems,
@@ -104,20 +103,21 @@ export const query: Operation<QueryRequest> = {
     const key = keyConditionOf(terms, schema);
     const range = queryRange(table, index, key);
     const reverse = request.ScanIndexForward === false;
-    const from = startKey && startKeyOf(table, index, startKey);
+    const from = startKey && { item: startKey, ...startKeyOf(table, index, startKey) };
     const isOneItem = index === undefined && schema.sort.length === 0;
     if (from !== undefined && isOneItem) {
       const { name, type } = table.key.partition;
-      const shown = `{${name}=AttributeValue: {${type}:${startKey![name]![type]}}}`;
+      const shown = `{${name}=AttributeValue: {${type}:${from.item[name]![type]}}}`;
       throw validationError(`The provided exclusive start key is invalid: ExclusiveStartKey: ${shown}`);
     }
     refuseKeysInFilter(request, [...schema.partition, ...schema.sort], condition);
     checkProjected(request, source, projection);
-    refuseUnprojectedFilter(source, condition);
+    refuseUnprojectedFilter(source, condition?.paths);
     refusePathsIntoKeys(table, projection?.paths);
     refusePathsIntoKeys(table, condition?.paths);
 
-    const { gte, lt } = from ? rangeAfter(from, range, { sort: key.sort.length > 0, reverse }) : range;
+    const plan: QueryPlan = { table, index, key, range, reverse };
+    const { gte, lt } = from ? rangeAfter(plan, from, services.clusterVersion()) : range;
     const read: PageRequest = {
       kind: "page",
       gte,
@@ -131,12 +131,12 @@ export const query: Operation<QueryRequest> = {
     };
     const { partitions, localReads, capacity, traffic } = services;
     traffic.countQuery(table, index, range.token, key.partition);
-    const access = capacity.admit(pageAccess(source), context);
+    const access = capacity.admit(pageAccess(source, [key.partition]), context);
     const options = pageReadOptions(request, source, context, services);
-    // If at most one item can match, there is no next page, so omit the last evaluated key.
     const buildResponse = (page: Page): Uint8Array => {
       countPage(context, page);
-      return pageResponse(request, access, isOneItem ? { ...page, lastKey: undefined } : page, services);
+      const isLast = page.lastKey !== undefined && endsRange(plan, page.lastKey);
+      return pageResponse(request, access, isLast ? { ...page, lastKey: undefined } : page, services);
     };
     return (
       localReads.cachedPage(partitions.current.map.of(range.token), read, options, buildResponse) ??
@@ -154,23 +154,6 @@ function termsOf(request: QueryRequest, keyCondition: BoundCondition | undefined
   return keyCondition === undefined
     ? keyTermsFromConditions(request.KeyConditions)
     : keyTermsOf(keyCondition);
-}
-
-/** Returns the part of the range after the start key. Throws ValidationException if the key is outside the range. */
-function rangeAfter(
-  from: StartKey,
-  range: QueryRange,
-  query: { readonly sort: boolean; readonly reverse: boolean },
-): KeyRange {
-  const { storageKey } = from;
-  if (compareBytes(storageKey, range.gte) < 0 || compareBytes(storageKey, range.lt) >= 0) {
-    throw validationError(
-      query.sort && from.token === range.token
-        ? "The provided starting key does not match the range key predicate"
-        : "The provided starting key is outside query boundaries based on provided conditions",
-    );
-  }
-  return query.reverse ? { gte: range.gte, lt: storageKey } : { gte: keyAfter(storageKey), lt: range.lt };
 }
 
 /** Rejects filters on key attributes, which belong in the key condition. */

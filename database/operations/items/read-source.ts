@@ -2,7 +2,7 @@
 import { CoveyError, validationError } from "../../../core/errors.js";
 import type { ReadOptions } from "../../../replication/partitions.js";
 import type { RequestContext } from "../../database.js";
-import type { BoundCondition, BoundProjection, Path } from "../../expressions/expressions.js";
+import type { BoundProjection, Path } from "../../expressions/expressions.js";
 import { globalIndexNamed, isVectorIndex, type VectorIndex } from "../../tables/derived-data.js";
 import {
   isGlobalIndex,
@@ -112,10 +112,10 @@ export function checkProjected(
  */
 export function refuseUnprojectedFilter(
   { table, index }: ReadSource,
-  filter: BoundCondition | undefined,
+  paths: readonly Path[] | undefined,
 ): void {
   if (index === undefined) return;
-  const missing = unprojected(table, index, filter?.paths);
+  const missing = unprojected(table, index, paths);
   if (missing.length === 0) return;
   throw invalid(
     `Secondary index ${index.name} does not project one or more filter attributes: [${missing.join(", ")}]`,

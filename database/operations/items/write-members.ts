@@ -97,14 +97,14 @@ async function runWrite(
   services: Services,
 ): Promise<Uint8Array> {
   services.traffic.countItem("writes", table, address.token, item);
-  const access = services.capacity.admit(writeAccess(table, command), context);
+  const access = services.capacity.admit(writeAccess(table, command, item), context);
   const written = await writeItem(command, { access, address }, context, services);
   return itemWriteResponse(request, table, item, written);
 }
 
 /** A put pays for its item on admission. The size of any other write is not known until it has run. */
-export function writeAccess(table: TableDefinition, command: ItemWriteCommand): Access {
-  return { direction: "write", table, units: writeUnits(command.kind === "put" ? command.size : 0) };
+export function writeAccess(table: TableDefinition, command: ItemWriteCommand, item?: Item): Access {
+  return { direction: "write", table, units: writeUnits(command.kind === "put" ? command.size : 0), item };
 }
 
 /** Runs an admitted write in the item's partition, and charges it. Throws CoveyError if it fails. */

@@ -30,8 +30,8 @@ export interface Envelope {
 export interface ItemUse {
   /** Returns the partition keys that the request accesses. Absent for a Scan (P4). */
   readonly partitionKeys?: ((table: TableDefinition) => PartitionKeys) | undefined;
-  /** Returns the top-level attributes that the request names. */
-  readonly attributes: (table: TableDefinition) => readonly string[];
+  /** Returns the top-level attributes that the request names, or null if they cannot be determined. */
+  readonly attributes: (table: TableDefinition) => readonly string[] | null;
   readonly select?: string | undefined;
   readonly returns?: ConditionValue;
   readonly isFullScan?: ((table: TableDefinition) => boolean) | undefined;

@@ -36,8 +36,9 @@ import {
 interface CreateReplicaRequest
   extends LinkMembers, Pick<SyncMembers, "SourceId" | "Record">, CreateTableRequest {}
 
-/** The members of CreateTable that another region may set. Tags, policies, keys and deletion protection stay local (G17). */
+/** The members of CreateTable that another region may set. Policies, keys, deletion protection and all tags but one stay local (G17). */
 const DEFINITION = [
+  "Tags",
   "AttributeDefinitions",
   "KeySchema",
   "LocalSecondaryIndexes",

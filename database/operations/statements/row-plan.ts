@@ -40,6 +40,12 @@ export function rowsAfter(plan: RowPlan, key: Uint8Array): RowPlan {
   return { ...plan, ranges: [...(isOver ? [] : [rest]), ...ranges.slice(at + 1)] };
 }
 
+/** Returns the steps to charge. It is free to find nothing more in a range that an earlier page paid for, unless that is all. */
+export function chargedSteps(plan: RowPlan, rest: RowPlan, steps: readonly Page[]): readonly Page[] {
+  const isFree = steps.length > 1 && steps[0]!.scannedCount === 0 && !plan.ranges.includes(rest.ranges[0]!);
+  return isFree ? steps.slice(1) : steps;
+}
+
 function tokenOfRow(key: Uint8Array, tokenAt: number): number {
   if (key.length < tokenAt + TOKEN_BYTES) throw foreignToken();
   return new DataView(key.buffer, key.byteOffset, key.byteLength).getUint32(tokenAt);

@@ -43,7 +43,7 @@ import {
 } from "../items/read-source.js";
 import type { Services } from "../operation.js";
 import { decodeNextToken, encodeNextToken, type TokenOwner } from "./next-token.js";
-import { allRows, readRows, rowsAfter, type RowPlan } from "./row-plan.js";
+import { allRows, chargedSteps, readRows, rowsAfter, type RowPlan } from "./row-plan.js";
 import { selectedPaths, type SelectedPaths } from "./selected-paths.js";
 
 export interface SelectRequest extends Pick<PageMembers, "ConsistentRead" | "ReturnConsumedCapacity"> {
@@ -79,7 +79,8 @@ export async function select(
   const filter = checked.conjuncts.filter((_, i) => keys?.isCovered[i] !== true);
   const bound = boundClauses(checked, filter);
   checkProjected(page, source, bound.projection);
-  if (keys?.isCovered.includes(true)) refuseUnprojectedFilter(source, bound.condition);
+  if (keys?.isCovered.includes(true))
+    refuseUnprojectedFilter(source, distinctAttributes(bound.condition?.paths));
   refusePathsIntoKeys(source.table, bound.projection?.paths);
   refusePathsIntoKeys(source.table, bound.condition?.paths);
 
@@ -95,10 +96,10 @@ export async function select(
     options: pageReadOptions(request, source, context, services),
     onScan: (partition: number) => services.traffic.countScan(source.table, partition),
   };
-  for (const [i, [range]] of keys?.partitions.entries() ?? [])
-    if (range !== undefined)
-      services.traffic.countQuery(source.table, source.index, range.token, [keys!.partitionKeys[i]!]);
-  const access = services.capacity.admit(pageAccess(source), context);
+  const access = services.capacity.admit(
+    pageAccess(source, keys && countKeys(source, keys, services)),
+    context,
+  );
   if (request.ConsistentRead === true && source.index === undefined)
     await finishDecidedTransactions(rest, reads.options, services);
   const { items, steps, lastKey } = await readRows(rest, reads, services.partitions);
@@ -114,8 +115,18 @@ export async function select(
       "LastEvaluatedKey",
       hasMore ? jsonText(lastEvaluatedKey(source.table, source.index, lastKey)) : undefined,
     ],
-    ["ConsumedCapacity", jsonText(chargePage(page, access, steps, services))],
+    ["ConsumedCapacity", jsonText(chargePage(page, access, chargedSteps(plan, rest, steps), services))],
   ]);
+}
+
+/** Counts a read of each partition key that can have rows, and returns those keys. */
+function countKeys({ table, index }: ReadSource, keys: KeyRanges, { traffic }: Services): AttributeValue[][] {
+  return keys.partitions.flatMap(([range], i) => {
+    if (range === undefined) return [];
+    const key = [keys.partitionKeys[i]!];
+    traffic.countQuery(table, index, range.token, key);
+    return [key];
+  });
 }
 
 /**
@@ -279,6 +290,11 @@ function boundClauses(
     ...(ProjectionExpression !== undefined && { ProjectionExpression }),
     ...writer.substituted,
   });
+}
+
+/** Returns one path for each attribute. Unlike a Query, a statement names an attribute only once in an error. */
+function distinctAttributes(paths: readonly Path[] = []): readonly Path[] {
+  return [...new Map(paths.map((path) => [path[0], path])).values()];
 }
 
 interface Directions {

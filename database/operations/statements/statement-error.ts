@@ -40,8 +40,8 @@ export function atStatement<T>(position: number, check: () => T): T {
 
 function reworded(error: unknown, prefix: string): unknown {
   if (!(error instanceof CoveyError) || error.code !== "ValidationException") return error;
-  const message = REWRITTEN.reduce((text, [from, to]) => text.replace(from, to), error.message);
-  return new CoveyError(error.code, prefix + olderMessage(message), {
+  const message = REWRITTEN.reduce((text, [from, to]) => text.replace(from, to), olderMessage(error));
+  return new CoveyError(error.code, prefix + message, {
     outcome: error.outcome,
     cause: error,
     ...(error.details && { details: error.details }),

@@ -4,45 +4,18 @@
  */
 import { CoveyError, validationError } from "../../../core/errors.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
-import { INDEX_NAME, NAME_PATTERN, TABLE_NAME, TEXT } from "../../validation/members.js";
+import { NAME_PATTERN, TABLE_NAME, TEXT } from "../../validation/members.js";
 import { structure, type Shape } from "../../validation/shape.js";
 import type { Operation, Services } from "../operation.js";
-import { onAllTables, onTable, permissionOn, targetOf } from "../permissions/table-permissions.js";
+import { onAllTables, onTable } from "../permissions/table-permissions.js";
 
 interface TableRequest {
   readonly TableName: string;
 }
 
 const GLOBAL_TABLE_NAME: Shape = { kind: "string", pattern: NAME_PATTERN, lengthMin: 3, lengthMax: 255 };
-const PAGE = { MaxResults: { kind: "integer", javaType: "Integer", max: 100 }, NextToken: TEXT } as const;
 
 export const ABSENT_FEATURE_OPERATIONS: readonly Operation[] = [
-  describing<TableRequest & { readonly IndexName?: string }>(
-    "DescribeContributorInsights",
-    { TableName: TABLE_NAME, IndexName: INDEX_NAME },
-    (action) => (request, services) => [
-      permissionOn(action, targetOf(services, request.TableName, request.IndexName)),
-    ],
-    ({ TableName, IndexName }, services) => {
-      services.tables.described(TableName);
-      if (targetOf(services, TableName, IndexName).isMissing) {
-        throw new CoveyError(
-          "ResourceNotFoundException",
-          `Requested resource not found: Index: ${IndexName} not found for table: ${TableName}`,
-        );
-      }
-      return { TableName, IndexName, ContributorInsightsStatus: "DISABLED" };
-    },
-  ),
-  describing<Partial<TableRequest>>(
-    "ListContributorInsights",
-    { TableName: { kind: "tableName" }, ...PAGE },
-    onAllTables,
-    ({ TableName }, { tables }) => {
-      if (TableName !== undefined) tables.described(TableName);
-      return { ContributorInsightsSummaries: [] };
-    },
-  ),
   describing<TableRequest>(
     "DescribeKinesisStreamingDestination",
     { TableName: TABLE_NAME },
@@ -62,7 +35,7 @@ export const ABSENT_FEATURE_OPERATIONS: readonly Operation[] = [
   ),
   onLegacyGlobalTable("CreateGlobalTable", (name) =>
     validationError(
-      `Version 2017.11.29 of global tables is not available: add replicas to ${name} with UpdateTable's ReplicaUpdates`,
+      `Version 2017.11.29 of global tables is not available; use UpdateTable with ReplicaUpdates to add replicas to ${name}`,
     ),
   ),
   onLegacyGlobalTable("DescribeGlobalTable", notFound("Global table not found: ")),
@@ -79,7 +52,6 @@ export const ABSENT_FEATURE_OPERATIONS: readonly Operation[] = [
     onAllTables,
     () => ({ GlobalTables: [] }),
   ),
-  describing("ListBulkOperations", PAGE, onAllTables, () => ({ BulkOperationsSummaryList: [] })),
 ];
 
 /** Builds an operation that needs the permission of its own name. `respond` may throw CoveyError. */

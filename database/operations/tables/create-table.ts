@@ -10,7 +10,7 @@ import {
   type TableProperties,
   type Tag,
 } from "../../tables/table-definition.js";
-import { checkBilling } from "../../validation/billing.js";
+import { checkBilling, checkOnDemand } from "../../validation/billing.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import * as tableMembers from "../../validation/table-members.js";
@@ -22,7 +22,7 @@ import { tagMap } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { boundPolicy, checkPolicy, newPolicy } from "../policies/policy-members.js";
 import { definedSettings, type TableSettings } from "./table-settings.js";
-import { withWarmThroughput } from "./warm-throughput.js";
+import { askedThroughput, withWarmThroughput } from "./warm-throughput.js";
 
 export interface CreateTableRequest extends TableSpec, TableSettings {
   readonly Tags?: readonly TagInput[];
@@ -74,7 +74,10 @@ export const createTable: Operation<CreateTableRequest> = {
   async run(request, context, services) {
     const table = await newTable(request, services);
     await createWhenFree(table, context, services);
-    return jsonResponse({ TableDescription: describeTable(services.config, table, "CREATING") });
+    const asked = askedThroughput(request);
+    return jsonResponse({
+      TableDescription: describeTable(services.config, table, "CREATING", undefined, asked),
+    });
   },
 };
 
@@ -82,6 +85,7 @@ export const createTable: Operation<CreateTableRequest> = {
 export async function newTable(request: CreateTableRequest, services: Services): Promise<TableProperties> {
   const mode = request.BillingMode ?? "PROVISIONED";
   checkBilling(mode, request.ProvisionedThroughput);
+  checkOnDemand(undefined, request.OnDemandThroughput ?? {}, mode, { isNew: true });
   const keys = checkedKeys(request, mode);
   const { ResourcePolicy: json } = request;
   if (json !== undefined) checkPolicy(json, tableArn(services.config, request.TableName), services);

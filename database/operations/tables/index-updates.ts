@@ -18,8 +18,8 @@ import {
 import { localIndexNamed, usedAttributes, type TableDefinition } from "../../tables/table-definition.js";
 import {
   changedThroughput,
-  checkIndexOnDemand,
   checkNewIndexThroughput,
+  checkOnDemand,
   checkThroughputBounds,
   onDemandThroughputOf,
   type IndexThroughput,
@@ -267,7 +267,7 @@ function updatedThroughput(
   if (provisioned === undefined && onDemand === undefined && update.WarmThroughput === undefined) {
     throw invalid(`ProvisionedThroughput or OnDemandThroughput must be specified for index: ${index.name}`);
   }
-  if (onDemand !== undefined) checkIndexOnDemand(index.name, onDemand, table.billingMode, { mayClear: true });
+  if (onDemand !== undefined) checkOnDemand(index.name, onDemand, table.billingMode, { isNew: false });
   if (provisioned !== undefined) {
     if (table.billingMode === "PAY_PER_REQUEST") {
       throw invalid(

@@ -28,6 +28,7 @@ import type { TableDefinition } from "../../tables/table-definition.js";
 import { BOOLEAN } from "../../validation/members.js";
 import { structure, type Shape } from "../../validation/shape.js";
 import { changedStream } from "../../validation/stream-specification.js";
+import { refuseIfBulkLoading } from "./bulk-loading.js";
 import { forward } from "../forwarding.js";
 import type { Services } from "../operation.js";
 import { creationRequest } from "./table-copy.js";
@@ -73,7 +74,7 @@ export const REPLICA_UPDATE_MEMBERS: Readonly<Record<string, Shape>> = {
   DisassociationProtectionEnabled: BOOLEAN,
 };
 
-/** Returns the actions that the request needs beside dynamodb:UpdateTable. */
+/** Returns the actions that the request needs in addition to dynamodb:UpdateTable. */
 export function replicaActions({ ReplicaUpdates: [update] = [] }: ReplicaUpdates): `dynamodb:${string}`[] {
   if (update === undefined) return [];
   if (update.Create !== undefined) return ["dynamodb:CreateTableReplica"];
@@ -103,7 +104,7 @@ export async function updateReplicas(
       `Only the local replica can be disassociated: send the request to ${Disassociate.RegionName}`,
     );
 
-  // A change that changes nothing refreshes the catalog, and binds the request to this table (F8).
+  // A no-op change refreshes the catalog, and binds the request to this table (F8).
   if (Create !== undefined)
     return await change(await createReplica(await change((table) => table), Create.RegionName, services));
   if (Delete !== undefined)
@@ -150,6 +151,7 @@ async function createReplica(
   services: Services,
 ): Promise<(table: TableDefinition) => TableDefinition> {
   const { regions } = services;
+  refuseIfBulkLoading(table, services);
   const planned = asGlobal(table, services);
   const { self, shared, gaps, leaving } = planned.derived.global;
   const peers = peersOf(planned);

@@ -2,6 +2,7 @@
 import { validationError } from "../../../core/errors.js";
 import type { DatabaseConfig } from "../../database-config.js";
 import type { BillingMode, TableDefinition } from "../../tables/table-definition.js";
+import { isManagedKey } from "../../tables/table-description.js";
 import {
   onDemandThroughputOf,
   type OnDemandSpec,
@@ -10,9 +11,6 @@ import {
 } from "../../validation/billing.js";
 import { invalid } from "../../validation/problems.js";
 import type { StreamSpecification } from "../../validation/stream-specification.js";
-
-/** DynamoDB's default KMS key alias. Specifying it is the same as specifying no key. */
-const DEFAULT_KEY = "alias/aws/dynamodb";
 
 export interface TableSettings {
   readonly TableName: string;
@@ -56,19 +54,23 @@ export function definedSettings(
  * not have.
  */
 function describedEncryption(
-  { SSEType: type, KMSMasterKeyId: key, Enabled: isEnabled = key !== undefined }: SseSpecification,
-  { acceptKmsKeys }: DatabaseConfig,
+  { SSEType: type, KMSMasterKeyId: key, Enabled }: SseSpecification,
+  config: DatabaseConfig,
   isEncrypted: boolean,
 ): NonNullable<TableDefinition["describedEncryption"]> {
-  const hasOwnKey = key !== undefined && key !== DEFAULT_KEY;
-  if (hasOwnKey) {
-    if (!acceptKmsKeys) {
-      throw validationError(
-        "Covey does not encrypt with KMS keys. To record KMSMasterKeyId without using the key, start the nodes with the setting acceptKmsKeys",
-      );
-    }
-    if (type !== "KMS") throw invalid("SSEType KMS is required if KMSMasterKeyId is specified");
-    if (!isEnabled) throw invalid("SSEType can not be specified if Enabled is false");
+  if (Enabled === false && (type ?? key) !== undefined)
+    throw invalid(
+      `${type === undefined ? "KMSMasterKeyId" : "SSEType"} can not be specified if Enabled is false`,
+    );
+  if (key !== undefined && type !== "KMS")
+    throw invalid("SSEType KMS is required if KMSMasterKeyId is specified");
+  if (type === "AES256") throw invalid("SSEType AES256 is not supported");
+  const isEnabled = Enabled ?? key !== undefined;
+  const hasOwnKey = key !== undefined && !isManagedKey(config, key);
+  if (hasOwnKey && !config.acceptKmsKeys) {
+    throw validationError(
+      "Covey does not encrypt with KMS keys. To record KMSMasterKeyId without using the key, start the nodes with the setting acceptKmsKeys",
+    );
   }
   if (isEnabled && !isEncrypted) {
     throw validationError(

@@ -7,7 +7,12 @@ import { withDerivedData } from "../../tables/derived-data.js";
 import type { CatalogEntry } from "../../tables/table-catalog.js";
 import { describeTable } from "../../tables/table-description.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
-import { changedThroughput, checkBilling, checkThroughputBounds } from "../../validation/billing.js";
+import {
+  changedThroughput,
+  checkBilling,
+  checkOnDemand,
+  checkThroughputBounds,
+} from "../../validation/billing.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import * as tableMembers from "../../validation/table-members.js";
@@ -24,7 +29,7 @@ import {
   type ReplicaUpdates,
 } from "./replica-updates.js";
 import { definedSettings, type TableSettings } from "./table-settings.js";
-import { withWarmThroughput } from "./warm-throughput.js";
+import { askedThroughput, withWarmThroughput } from "./warm-throughput.js";
 
 type UpdateTableRequest = TableSettings & IndexUpdates & ReplicaUpdates;
 
@@ -86,7 +91,8 @@ export const updateTable: Operation<UpdateTableRequest> = {
       ? await updateReplicas(request, changes, context, services)
       : await updateSettings(request, context, services);
     const { config, regions, statistics } = services;
-    const description = describeTable(config, table, "UPDATING", await statistics.of(table));
+    const stats = await statistics.of(table);
+    const description = describeTable(config, table, "UPDATING", stats, askedThroughput(request));
     return jsonResponse({
       TableDescription: { ...description, ...describeReplicas(regions, config, table) },
     });
@@ -152,6 +158,7 @@ function changedBilling(
 ): Partial<TableDefinition> {
   const mode = request.BillingMode ?? table.billingMode;
   const asked = request.ProvisionedThroughput;
+  checkOnDemand(undefined, request.OnDemandThroughput ?? {}, mode, { isNew: false });
   if (mode === "PAY_PER_REQUEST") {
     checkBilling(mode, asked);
     if (table.billingMode === mode) return {};
@@ -159,5 +166,6 @@ function changedBilling(
   }
   if (asked === undefined) return {};
   checkBilling(mode, asked);
-  return { billingMode: mode, throughput: changedThroughput(table.throughput, asked, undefined, nowMs) };
+  const throughput = changedThroughput(table.throughput, asked, undefined, nowMs);
+  return { billingMode: mode, throughput, onDemandThroughput: undefined };
 }

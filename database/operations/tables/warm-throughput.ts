@@ -4,8 +4,9 @@ import type { TableProperties } from "../../tables/table-definition.js";
 import { checkUnits, type IndexThroughput, type WarmSpec } from "../../validation/billing.js";
 import { invalid } from "../../validation/problems.js";
 
-interface WarmRequest {
-  readonly WarmThroughput?: WarmSpec;
+type ThroughputSpec = Omit<IndexThroughput, "IndexName">;
+
+interface WarmRequest extends ThroughputSpec {
   readonly GlobalSecondaryIndexes?: readonly IndexThroughput[];
   readonly GlobalSecondaryIndexUpdates?: readonly {
     readonly Create?: IndexThroughput;
@@ -26,14 +27,19 @@ export function withWarmThroughput<T extends TableProperties>(table: T, request:
   const isOnDemand = table.billingMode === "PAY_PER_REQUEST";
   const changed = raised(table, "table", isOnDemand, request.WarmThroughput);
   if (table.derived === undefined) return changed;
+  const asked = askedThroughput(request);
+  const globalIndexes = table.derived.globalIndexes.map((index) =>
+    raised(index, `index ${index.name}`, isOnDemand, asked.get(index.name)?.WarmThroughput),
+  );
+  return { ...changed, derived: { ...table.derived, globalIndexes } };
+}
+
+/** Returns what the request asks for each global index by name, and for the table under "". */
+export function askedThroughput(request: WarmRequest): ReadonlyMap<string, ThroughputSpec> {
   const specs =
     request.GlobalSecondaryIndexes ??
-    request.GlobalSecondaryIndexUpdates?.map(({ Create, Update }) => Create ?? Update);
-  const globalIndexes = table.derived.globalIndexes.map((index) => {
-    const asked = specs?.find((spec) => spec?.IndexName === index.name)?.WarmThroughput;
-    return raised(index, `index ${index.name}`, isOnDemand, asked);
-  });
-  return { ...changed, derived: { ...table.derived, globalIndexes } };
+    request.GlobalSecondaryIndexUpdates?.flatMap(({ Create, Update }) => Create ?? Update ?? []);
+  return new Map<string, ThroughputSpec>(specs?.map((spec) => [spec.IndexName, spec])).set("", request);
 }
 
 /** Records a value even if none was asked for, so that it outlasts a later decrease of the provisioned throughput. */

@@ -38,7 +38,7 @@ export function canceled(reasons: readonly CancellationReason[]): CoveyError {
 
 /**
  * Calls `place` on every action and returns the results. If any calls throw UnfitItemError, throws a
- * TransactionCanceledException that lists those errors as reasons. Other errors propagate.
+ * TransactionCanceledException that gives the first as its only reason. Other errors propagate.
  */
 export function placeOrCancel<Action, Placed>(
   actions: readonly Action[],
@@ -51,7 +51,8 @@ export function placeOrCancel<Action, Placed>(
       return NO_REASON;
     } catch (error) {
       if (!(error instanceof UnfitItemError)) throw error;
-      return { Code: "ValidationError", Message: error.message };
+      const isFirst = placed.length === position;
+      return isFirst ? { Code: "ValidationError", Message: error.message } : NO_REASON;
     }
   });
   if (placed.length < actions.length) throw canceled(reasons);

@@ -1,3 +1,4 @@
+import type { Item } from "../../../core/items/attribute-value.js";
 import { canonicalAttributes } from "../../../core/items/item-codec.js";
 import {
   consumedCapacity,
@@ -49,6 +50,7 @@ interface TransactGetItemsRequest {
 /** A validated read of one item. */
 export interface TransactionGet extends ItemsRead {
   readonly table: TableDefinition;
+  readonly key: Item;
 }
 
 const GET = structure("Get", {
@@ -98,7 +100,12 @@ export const transactGetItems: Operation<TransactGetItemsRequest> = {
     const checked = request.TransactItems.map(({ Get: get }) => checkGet(requestOf(get, GET), services));
     const gets = placeOrCancel(checked, (place) => place());
     refuseRepeatedItems(gets.flatMap(({ keys }) => keys));
-    const accesses = gets.map(({ table }): Access => ({ direction: "read", table, units: UNITS_FACTOR }));
+    const accesses = gets.map(({ table, key }): Access => ({
+      direction: "read",
+      table,
+      units: UNITS_FACTOR,
+      item: key,
+    }));
     const refusal = capacityRefusal(accesses, context, services);
     if (refusal !== undefined) throw refusal;
     for (const access of accesses) services.capacity.pay(access);
@@ -123,7 +130,7 @@ function checkGet(get: Get, { tables, traffic }: Services): () => TransactionGet
     const address = addressOfKey(table, key);
     refusePathsIntoKeys(table, projection?.paths);
     traffic.countItem("reads", table, address.token, key);
-    return { table, keys: [itemKey(address)], clauses };
+    return { table, key, keys: [itemKey(address)], clauses };
   };
 }
 
@@ -154,7 +161,10 @@ function buildResponse(
   const capacities = [...units]
     .flatMap(([table, tableUnits]) => consumedCapacity(asked, { table, tableUnits }) ?? [])
     .map((capacity) => withReadWriteUnits(capacity, "Read"));
-  const responses = items.map((item) => splicedResponse([["Item", item?.json]]));
+  // Unlike GetItem, a transaction leaves out an item of which the projection selects nothing.
+  const responses = items.map((item) =>
+    splicedResponse([["Item", item?.json.length === "{}".length ? undefined : item?.json]]),
+  );
   return splicedResponse([
     ["Responses", jsonList(responses)],
     ["ConsumedCapacity", capacities.length === 0 ? undefined : jsonText(capacities)],

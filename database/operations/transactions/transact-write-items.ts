@@ -107,9 +107,9 @@ export const transactWriteItems: Operation<TransactWriteItemsRequest> = {
   hasResponseBody: true,
   actions: KINDS.map(([, , action]) => action),
   shape: structure("TransactWriteItemsInput", {
+    ClientRequestToken: CLIENT_REQUEST_TOKEN,
     ReturnConsumedCapacity: members.RETURN_CONSUMED_CAPACITY,
     ReturnItemCollectionMetrics: members.RETURN_ITEM_COLLECTION_METRICS,
-    ClientRequestToken: CLIENT_REQUEST_TOKEN,
     TransactItems: {
       kind: "list",
       required: true,
@@ -159,8 +159,8 @@ export async function runTransaction(
     write: sharingBudget(command, writes.length),
     lookup: table.keyring?.lookup,
   }));
-  const accesses = writes.map(({ table, command }) => {
-    const access = writeAccess(table, command);
+  const accesses = writes.map(({ table, command, item }) => {
+    const access = writeAccess(table, command, item);
     return { ...access, units: UNITS_FACTOR * access.units };
   });
   const refusal = capacityRefusal(accesses, context, services);
@@ -215,8 +215,12 @@ export function checkAction(
   services: Services,
 ): () => TransactionWrite {
   const { ConditionCheck: check, Put: put, Delete: deletion, Update: update } = action;
-  if ([check, put, deletion, update].filter((one) => one !== undefined).length !== 1)
-    throw validationError("TransactItems can only contain one of Check, Put, Update or Delete");
+  const count = [check, put, deletion, update].filter((one) => one !== undefined).length;
+  if (count === 0)
+    throw validationError(
+      "Invalid Request: TransactWriteRequest should contain Delete or Put or Update request",
+    );
+  if (count > 1) throw validationError("TransactItems can only contain one of Check, Put, Update or Delete");
   if (put !== undefined) {
     const request = requestOf(put, PUT);
     const checked = checkedPut(request);

@@ -29,7 +29,7 @@ const table = z.object({
 });
 
 const job = z.object({
-  kind: openEnum(["backup", "restore", "import", "export", "verification"]),
+  kind: openEnum(["backup", "restore", "import", "export", "verification", "bulk-load"]),
   id: z.string(),
   table: z.string().describe("Empty for the daily check of all backups"),
   startedAtMs: count,

@@ -206,6 +206,18 @@ export const keyValue = z.union([
   z.strictObject({ B: z.string() }),
 ]);
 
+const hotKey = traffic.extend({
+  table: z.string(),
+  index: z.string().optional().describe("The global index, if the key is one of its keys."),
+  partition: count,
+  key: z
+    .array(z.object({ name: z.string(), value: keyValue }))
+    .optional()
+    .describe(
+      "The partition key; only an index's can have several attributes. Absent unless the caller may use `dynamodb:Scan` on the table or index.",
+    ),
+});
+
 export const hot = z.object({
   perSecond: count.describe("All reads and writes. Each item of a batch or transaction counts as one."),
   unreachable: z.array(z.string()).describe("Names of the nodes whose requests are missing."),
@@ -222,19 +234,19 @@ export const hot = z.object({
     )
     .describe("Up to 20, busiest first, like the next two."),
   partitions: z.array(traffic.extend({ partition: count })),
-  keys: z.array(
-    traffic.extend({
-      table: z.string(),
-      index: z.string().optional().describe("The global index, if the key is one of its keys."),
-      partition: count,
-      key: z
-        .array(z.object({ name: z.string(), value: keyValue }))
-        .optional()
-        .describe(
-          "The partition key; only an index's can have several attributes. Absent unless the caller may use `dynamodb:Scan` on the table or index.",
-        ),
-    }),
-  ),
+  keys: z.array(hotKey),
+  insights: z
+    .array(
+      hotKey.omit({ partition: true }).extend({
+        throttled: z
+          .boolean()
+          .describe("Whether the rates count only the reads and writes that were throttled."),
+      }),
+    )
+    .optional()
+    .describe(
+      "Up to 40 of the most accessed and most throttled keys of the tables and indexes with Contributor Insights.",
+    ),
 });
 
 export const locateInput = z.strictObject({

@@ -1,38 +1,23 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import type { Item, TableDescription } from "../../../cli/dynamodb/api.js";
-import { ItemReader, parseColumnTypes, type ReadOptions } from "../../../cli/dynamodb/read-items.js";
+import type { Item } from "../../../cli/dynamodb/api.js";
+import { parseColumnTypes } from "../../../cli/dynamodb/import/csv.js";
 import { formatHeader, formatItems, type WriteOptions } from "../../../cli/dynamodb/write-items.js";
+import { read } from "./import-input.js";
 import { tableWithKey } from "./stand-in.js";
 
 const DIGITS = "12345678901234567890123456789012345678";
 const ID = { id: { N: "1" } };
 
-/** Returns the line number and the item or problem of each record. */
-function read(
-  input: string | Buffer,
-  options: ReadOptions & { chunkBytes?: number; table?: TableDescription } = {},
-): [number, Item | string][] {
-  const { chunkBytes = 65_536, table = tableWithKey("id", "N") } = options;
-  const [reader, bytes] = [new ItemReader(table, options), Buffer.from(input)];
-  const lines = [];
-  for (let at = 0; at < bytes.length; at += chunkBytes)
-    lines.push(...reader.read(bytes.subarray(at, at + chunkBytes)));
-  return [...lines, ...reader.end()].map(({ record, write, problem }) => [
-    record.line,
-    write && "PutRequest" in write ? write.PutRequest.Item : problem!,
-  ]);
-}
-
-it("an import detects for each line whether it is plain JSON, DynamoDB JSON or AWS's export format", () => {
+it("an import detects for each line whether it is plain JSON, DynamoDB JSON or AWS's export format", async () => {
   const input = `\ufeff{"id": ${DIGITS}, "m": {"S": "x"}}\r\n\n{"id": {"N": "1"}}\n{"Item": {"id": {"N": "1"}}}`;
-  expect(read(input)).toEqual([
+  expect(await read(input)).toEqual([
     [1, { id: { N: DIGITS }, m: { M: { S: { S: "x" } } } }],
     [3, ID],
     [4, ID],
   ]);
   const lines = '{"Item": "a"}\n{"Item": {"S": "a"}}\n{"Item": {"Item": {"S": "a"}}}';
-  expect(read(lines, { table: tableWithKey("Item", "S") })).toEqual(
+  expect(await read(lines, { table: tableWithKey("Item", "S") })).toEqual(
     [1, 2, 3].map((line) => [line, { Item: { S: "a" } }]),
   );
 });
@@ -47,16 +32,16 @@ it.each([
   ["not valid UTF-8", Buffer.from('{"id": 1, "v": "\xff"}', "latin1")],
   ["longer than 4 MiB", "x".repeat(5 << 20)],
   ["nested too deeply", `{"id": {"N": "1"}, "v": ${'{"L": ['.repeat(20_000)}${"]}".repeat(20_000)}}`],
-])("an import reports an invalid line and continues with the next one (%s)", (problem, line) => {
+])("an import reports an invalid line and continues with the next one (%s)", async (problem, line) => {
   const input = Buffer.concat([Buffer.from('{"id": 1}\n'), Buffer.from(line), Buffer.from('\n{"id": 1}\n')]);
-  expect(read(input)).toEqual([
+  expect(await read(input)).toEqual([
     [1, ID],
     [2, expect.stringContaining(problem)],
     [3, ID],
   ]);
 });
 
-it("a CSV import converts columns to their declared types, and reports a malformed record without stopping", () => {
+it("a CSV import converts columns to their declared types, and reports a malformed record without stopping", async () => {
   const input = [
     '\ufeff"id",text,ok,"more\nlines"',
     '1,"a ""b""\r\nc",TRUE,"[1.50]"',
@@ -69,7 +54,7 @@ it("a CSV import converts columns to their declared types, and reports a malform
     '1,"open,,\n2,,,',
   ].join("\r\n");
   const types = new Map([...parseColumnTypes("ok:BOOL"), ["more\nlines", "JSON" as const]]);
-  expect(read(input, { format: "csv", types, chunkBytes: 1 })).toEqual([
+  expect(await read(input, { format: "csv", types, chunkBytes: 1 })).toEqual([
     [3, { ...ID, text: { S: 'a "b"\r\nc' }, ok: { BOOL: true }, "more\nlines": { L: [{ N: "1.50" }] } }],
     [5, { ...ID, text: { S: '5" nail' } }],
     [6, { ...ID, text: { S: "" } }],
@@ -79,16 +64,16 @@ it("a CSV import converts columns to their declared types, and reports a malform
     [10, 'ok must be true or false, not "maybe"'],
     [11, "the quote that opens field 2 is never closed"],
   ]);
-  expect(read(input, { format: "csv", afterLine: 4 })[0]![0]).toBe(5);
-  expect(() => read("a,b\n1,2", { format: "csv" })).toThrow('there is no column "id"');
-  expect(() => read("id,a,a\n1,2,3", { format: "csv" })).toThrow("same name");
-  expect(() => read("id,a\r1,x\r2,y", { format: "csv" })).toThrow("carriage return");
+  expect((await read(input, { format: "csv", after: { line: 4 } }))[0]![0]).toBe(5);
+  await expect(read("a,b\n1,2", { format: "csv" })).rejects.toThrow('there is no column "id"');
+  await expect(read("id,a,a\n1,2,3", { format: "csv" })).rejects.toThrow("same name");
+  await expect(read("id,a\r1,x\r2,y", { format: "csv" })).rejects.toThrow("carriage return");
   expect(() => parseColumnTypes("a:X")).toThrow("the types are");
 });
 
 it.each(["dynamodb-json", "jsonl", "csv"] as const)(
   "items with arbitrary strings are unchanged after an export and an import in the format %s",
-  (format) => {
+  async (format) => {
     const columns = ["id", "__proto__", "constructor", 'a,"\n'];
     const text = fc.string({ unit: fc.constantFrom(...'a ,"\r\n\\=é😀\ufeff') });
     const item = fc
@@ -101,19 +86,21 @@ it.each(["dynamodb-json", "jsonl", "csv"] as const)(
       .map((entries): Item => ({ id: { N: DIGITS }, ...Object.fromEntries(entries) }));
     const sorted = (one: Item | string): unknown =>
       Object.entries(one).sort(([a], [b]) => a.localeCompare(b));
-    fc.assert(
-      fc.property(fc.array(item), fc.integer({ min: 1, max: 200 }), (items, chunkBytes) => {
+    await fc.assert(
+      fc.asyncProperty(fc.array(item), fc.integer({ min: 1, max: 200 }), async (items, chunkBytes) => {
         const file = formatHeader({ format, columns }) + formatItems(items, { format, columns });
-        expect(read(file, { format, chunkBytes }).map(([, one]) => sorted(one))).toEqual(items.map(sorted));
+        expect((await read(file, { format, chunkBytes })).map(([, one]) => sorted(one))).toEqual(
+          items.map(sorted),
+        );
       }),
     );
   },
 );
 
-it("a CSV import keeps a U+FEFF character at the start of a data row instead of stripping it as a byte order mark", () => {
+it("a CSV import keeps a U+FEFF character at the start of a data row instead of stripping it as a byte order mark", async () => {
   const [items, options] = [[{ id: { S: "\ufeffa" } }], { format: "csv", columns: ["id"] } as const];
   const file = formatHeader(options) + formatItems(items, options);
-  expect(read(file, { ...options, table: tableWithKey("id", "S") })).toEqual([[2, items[0]]]);
+  expect(await read(file, { ...options, table: tableWithKey("id", "S") })).toEqual([[2, items[0]]]);
 });
 
 it("a CSV export escapes spreadsheet formulas only when asked, and fails rather than drop an attribute", () => {
@@ -124,9 +111,9 @@ it("a CSV export escapes spreadsheet formulas only when asked, and fails rather 
   expect(() => csv({ format: "csv", columns: ["id"] })).toThrow('the attribute "@a"');
 });
 
-it("an import reads the CSV column of an indexed vector as JSON", () => {
+it("an import reads the CSV column of an indexed vector as JSON", async () => {
   const table = { ...tableWithKey("id", "N"), VectorIndexes: [{ VectorAttribute: { AttributeName: "v" } }] };
-  expect(read('id,v\n1,"[0.5,2]"', { format: "csv", table })).toEqual([
+  expect(await read('id,v\n1,"[0.5,2]"', { format: "csv", table })).toEqual([
     [2, { ...ID, v: { L: [{ N: "0.5" }, { N: "2" }] } }],
   ]);
 });

@@ -46,6 +46,11 @@ export class ArchivedNode extends SingleNode {
     return second;
   }
 
+  /** Lets the shortest period of an incremental export pass. */
+  skipExportPeriod(): void {
+    this.clock.advance(15 * 60_000);
+  }
+
   /** Returns the names in the backup bucket that contain `part`, relative to the cluster's folder. */
   backupObjects(part: string): string[] {
     const names = [...this.objects.objectsIn("covey-backups").keys()].map((name) =>

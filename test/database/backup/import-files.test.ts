@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { ObjectStoreError } from "../../../core/object-store.js";
 import { decompress } from "../../../database/backup/formats/import-files.js";
 import { newLineParser, type LazyFormats } from "../../../database/backup/formats/import-lines.js";
-import { InvalidInput } from "../../../database/backup/formats/invalid-input.js";
+import { InvalidInput } from "../../../core/formats/invalid-input.js";
 import { LAZY_FORMATS } from "../../../node/composition/lazy-formats.js";
 import { THREADED_COMPRESSION } from "../../../node/composition/system-platform.js";
 

@@ -89,9 +89,14 @@ function altered(value: unknown): unknown {
 async function stateOf(operation: string, path: readonly string[]): Promise<string> {
   const using = samplesWith(operation, path);
   if (using.length === 0) {
-    const { error } = await outcomeOf(edited(samplesWith(operation, path.slice(0, -1))[0]!, path, () => "x"));
+    // A restore refuses WarmThroughput as DynamoDB does, after it has checked the types.
+    const value = path.at(-1) === "WarmThroughput" ? {} : "x";
+    const { error } = await outcomeOf(
+      edited(samplesWith(operation, path.slice(0, -1))[0]!, path, () => value),
+    );
     const isRefused =
-      error?.code === "ValidationException" && error.message.includes("by this version of Covey");
+      error?.code === "ValidationException" &&
+      /by this version of Covey|is not supported on .* via Restore/.test(error.message);
     return isRefused ? "refused" : "neither refused nor in a sample";
   }
   for (const sample of using) {
@@ -124,9 +129,17 @@ describe("the DynamoDB operations in the AWS SDK", () => {
     const rows = rowsUnder("Operations");
     expect(rows.map(([name]) => name).sort()).toEqual([...SDK_REQUESTS.keys()].sort());
     expect(rows.flatMap(([name, state]) => (state === "works" ? [name] : [])).sort()).toEqual(
-      [...BUILT].sort(),
+      BUILT.filter((name) => name !== "CreateGlobalTable").sort(),
     );
   });
+
+  it.each(rowsUnder("Operations").filter(([, state]) => state !== "works"))(
+    "include %s, which is refused with the reason and the alternative that the page gives",
+    async (name, state, note) => {
+      expect([state, note]).toEqual(["refused", expect.stringMatching(/.; use ./)]);
+      expect((await new SingleNode().error(name, { GlobalTableName: "any" })).message).toContain(note);
+    },
+  );
 
   it("fail with UnknownOperationException if they are not implemented", async () => {
     const node = new SingleNode();

@@ -1,10 +1,13 @@
 /** The samples of restores and imports; see samples.ts. */
+import { bulkRequest } from "../../support/bulk-loads.js";
+import { runThrough, runUntil } from "../../support/run-clock.js";
 import type { SingleNode } from "../../support/single-node.js";
-import { globalIndex, tableRequest } from "../../support/tables.js";
+import { createTable, globalIndex, tableRequest } from "../../support/tables.js";
 import { vectorIndex } from "../../support/vectors.js";
 
 type Samples = readonly (readonly [operation: string, request: Record<string, unknown>])[];
 
+const TableName = "Source";
 const ProvisionedThroughput = { ReadCapacityUnits: 5, WriteCapacityUnits: 6 };
 const OnDemandThroughput = { MaxReadRequestUnits: 7, MaxWriteRequestUnits: 8 };
 const WarmThroughput = { ReadUnitsPerSecond: 13_000, WriteUnitsPerSecond: 5_000 };
@@ -18,19 +21,30 @@ export const VECTOR_INDEX = {
   Projection: { ProjectionType: "INCLUDE", NonKeyAttributes: ["x"] },
 };
 
-/** The table must have a backup in the first node, and point-in-time recovery in the second. Stops both nodes. */
-export async function restoreSamples(
-  backedUp: SingleNode,
-  recoverable: SingleNode,
-  SourceTableArn: string,
-): Promise<Samples> {
-  const TableName = SourceTableArn.split("/")[1]!;
-  const [{ BackupArn }] = (await backedUp.run("ListBackups", { TableName })).BackupSummaries;
-  const RestoreDateTime = recoverable.database.backup.archives.end;
-  await Promise.all([backedUp.database.stop(), recoverable.database.stop()]);
+/** Starts the node's jobs, and adds a table with every kind of index, point-in-time recovery and a backup. */
+export async function addRestoreSource(node: SingleNode): Promise<SingleNode> {
+  const { archiver, backups } = node.database.backup;
+  const indexes = { localIndexes: ["local l:N x"], globalIndexes: [INDEX] };
+  await createTable(node, TableName, "p:S s:N", { ...indexes, request: { VectorIndexes: [VECTOR_INDEX] } });
+  node.database.start();
+  await archiver.setRecovery(TableName, 35, {});
+  await runThrough(
+    node.clock,
+    node.run("CreateBackup", { TableName, BackupName: "kept" }, { operationId: "kept" }),
+  );
+  await runUntil(node.clock, () => backups.unfinished().length === 0);
+  return node;
+}
+
+/** `node` comes from `addRestoreSource`. Stops it. */
+export async function restoreSamples(node: SingleNode): Promise<Samples> {
+  const [{ BackupArn, TableArn: SourceTableArn }] = (await node.run("ListBackups", { TableName }))
+    .BackupSummaries;
+  const RestoreDateTime = node.database.backup.archives.end;
+  await node.database.stop();
   const onDemand = {
     TargetTableName: "New",
-    GlobalSecondaryIndexOverride: ON_DEMAND_INDEXES,
+    GlobalSecondaryIndexOverride: [{ ...globalIndex(INDEX).index, OnDemandThroughput }],
     LocalSecondaryIndexOverride: [globalIndex("local p:S l:N x").index],
     OnDemandThroughputOverride: OnDemandThroughput,
     VectorIndexOverride: [VECTOR_INDEX],
@@ -38,6 +52,7 @@ export async function restoreSamples(
   };
   const provisioned = {
     TargetTableName: "New",
+    VectorIndexOverride: [],
     BillingModeOverride: "PROVISIONED",
     GlobalSecondaryIndexOverride: PROVISIONED_INDEXES,
     ProvisionedThroughputOverride: ProvisionedThroughput,
@@ -86,5 +101,37 @@ export async function importSamples(node: SingleNode, source: object): Promise<S
     ["ListImports", { TableArn }],
     ["ListImports", { PageSize: 1 }],
     ["ListImports", { NextToken }],
+  ];
+}
+
+/** Adds two bulk loads that never begin. */
+export async function startBulkLoads(node: SingleNode): Promise<SingleNode> {
+  for (const table of ["Others", "Provisioned"]) await node.run("StartBulkPutItems", bulkRequest(table));
+  return node;
+}
+
+export async function bulkSamples(node: SingleNode, TableName: string): Promise<Samples> {
+  const {
+    BulkOperationsSummaryList: [{ BulkOperationArn }],
+    NextToken,
+  } = await node.run("ListBulkOperations", { MaxResults: 1 });
+  const { InputS3Configuration: input, OutputS3Configuration: output } = bulkRequest(TableName);
+  const S3BucketOwner = "111111111111";
+  return [
+    [
+      "StartBulkPutItems",
+      {
+        TableName,
+        ClientToken: "token",
+        MaxWriteRequestUnits: 2_000,
+        PerformanceTier: "ACCELERATED",
+        InputS3Configuration: { ...input, S3BucketOwner, InputCompressionType: "GZIP" },
+        OutputS3Configuration: { ...output, S3BucketOwner, S3SseAlgorithm: "AES256" },
+      },
+    ],
+    ["DescribeBulkOperation", { BulkOperationArn }],
+    ["CancelBulkOperation", { BulkOperationArn }],
+    ["ListBulkOperations", { MaxResults: 1 }],
+    ["ListBulkOperations", { NextToken }],
   ];
 }

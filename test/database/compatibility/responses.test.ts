@@ -133,3 +133,108 @@ it("BatchWriteItem refuses an empty number with the wording that DynamoDB uses f
     "The parameter cannot be converted to a numeric value",
   );
 });
+
+it.each([
+  [{ SS: ["b", "a", "b"] }, "invalid: Input collection [b, a, b] contains duplicates."],
+  [{ SS: ['", "', '", "'] }, 'Input collection [", ", ", "] contains duplicates.'],
+  [{ BS: ["/w==", "AA==", "AA=="] }, "Input collection [/w==, AA==, AA==]of type BS contains duplicates."],
+  [{ NS: ["2", "1", "2"] }, /Input collection contains duplicates$/],
+])(
+  "BatchWriteItem and PartiQL report the duplicates in %j in DynamoDB's older wording",
+  async (v, expected) => {
+    for (const write of [{ PutRequest: { Item: { ...Key, v } } }, { DeleteRequest: { Key: { p: v } } }])
+      expect(await message("BatchWriteItem", { RequestItems: { one: [write] } })).toMatch(expected);
+    const statement = { Statement: "INSERT INTO one VALUE {'p': 'a', 'v': ?}", Parameters: [{ L: [v] }] };
+    expect(await message("ExecuteStatement", statement)).toMatch(expected);
+    expect(await message("ExecuteTransaction", { TransactStatements: [statement] })).toMatch(expected);
+    const { Responses } = await node.run("BatchExecuteStatement", { Statements: [statement] });
+    expect(Responses[0].Error.Message).toMatch(expected);
+  },
+);
+
+it("a projection that selects nothing gives no item in a transaction, and an empty one in GetItem", async () => {
+  await node.run("PutItem", { TableName, Item: Key });
+  const Get = { TableName, Key, ProjectionExpression: "nope" };
+  const TransactStatements = [{ Statement: "SELECT nope FROM one WHERE p = 'a'" }];
+  expect(await node.run("TransactGetItems", { TransactItems: [{ Get }] })).toEqual({ Responses: [{}] });
+  expect(await node.run("ExecuteTransaction", { TransactStatements })).toEqual({ Responses: [{}] });
+  expect(await node.run("GetItem", Get)).toEqual({ Item: {} });
+});
+
+it("a transaction reports only its first invalid key", async () => {
+  const keys = [Key, { p: { N: "7" } }, { p: { N: "8" } }];
+  const requests = {
+    TransactWriteItems: {
+      TransactItems: keys.map((Item) => ({ Put: { TableName, Item, ConditionExpression: "a = b" } })),
+    },
+    TransactGetItems: { TransactItems: keys.map((key) => ({ Get: { TableName, Key: key } })) },
+    ExecuteTransaction: {
+      TransactStatements: keys.map(({ p }) => ({
+        Statement: "INSERT INTO one VALUE {'p': ?}",
+        Parameters: [p],
+      })),
+    },
+  };
+  for (const [operation, request] of Object.entries(requests))
+    expect(await message(operation, request)).toContain("[None, ValidationError, None]");
+});
+
+it.each(["TransactWriteItems", "ExecuteTransaction"])(
+  "%s reports a long token before a bad ReturnConsumedCapacity",
+  async (operation) => {
+    const request = {
+      TransactItems: [{ Delete: { TableName, Key } }],
+      TransactStatements: [{ Statement: "DELETE FROM one WHERE p = 'a'" }],
+      ReturnConsumedCapacity: "BAD",
+      ClientRequestToken: "t".repeat(37),
+    };
+    expect(await message(operation, request)).toMatch(
+      /^2 validation .*clientRequestToken.*returnConsumedCapacity/,
+    );
+  },
+);
+
+it.each([2 ** 31, 1e20])("a Limit of %d counts as the largest integer of 32 bits", async (Limit) => {
+  await node.run("PutItem", { TableName, Item: Key });
+  const Statement = "SELECT * FROM one";
+  const query = { TableName, KeyConditionExpression: "p = :p", ExpressionAttributeValues: { ":p": Key.p } };
+  expect(await node.run("ExecuteStatement", { Statement, Limit })).toEqual({ Items: [Key] });
+  expect((await node.run("Query", { ...query, Limit })).Items).toEqual([Key]);
+  expect(await message("ListTables", { Limit })).toContain("Value '2147483647' at 'limit'");
+  expect(await message("ExecuteStatement", { Statement, Limit: -Limit })).toContain("Value '-2147483648'");
+});
+
+it.each([
+  ["idx.lall WHERE p = 'a' AND (l = 'z' OR l = 'a')", 0.5],
+  ["idx.lall WHERE p = 'a' AND l = 'a'", 0.5],
+  ["idx.gall WHERE l IN ['a', 'y', 'z']", 1],
+  ["idx WHERE p IN ['a', 'z']", 0.5],
+  ["idx WHERE p = 'a' AND s IN ['a', 'y', 'z']", 1],
+])("the empty second page of SELECT * FROM %s costs %d", async (from, CapacityUnits) => {
+  await createTable(node, "idx", "p:S s:S", {
+    localIndexes: ["lall l:S ALL"],
+    globalIndexes: ["gall l:S - ALL"],
+  });
+  await node.run("PutItem", { TableName: "idx", Item: { ...Key, s: Key.p, l: Key.p } });
+  await node.feed();
+  const request = { Statement: `SELECT * FROM ${from}`, Limit: 1, ReturnConsumedCapacity: "TOTAL" };
+  const { NextToken } = await node.run("ExecuteStatement", request);
+  expect(await node.run("ExecuteStatement", { ...request, NextToken })).toEqual({
+    Items: [],
+    ConsumedCapacity: { TableName: "idx", CapacityUnits },
+  });
+});
+
+it("a SELECT names each filter attribute that its index lacks only once", async () => {
+  await createTable(node, "idx", "p:S s:S", {
+    localIndexes: ["lkeys l:S KEYS_ONLY"],
+    globalIndexes: ["gkeys h:S - KEYS_ONLY"],
+  });
+  for (const from of [
+    "gkeys WHERE h IN ['u', 'v'] AND (hid = 1 OR hid = 2)",
+    "lkeys WHERE p = 'a' AND (hid.a = 1 OR hid.b = 2)",
+  ])
+    expect(await message("ExecuteStatement", { Statement: `SELECT p FROM idx.${from}` })).toContain(
+      "filter attributes: [hid]",
+    );
+});

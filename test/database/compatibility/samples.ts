@@ -5,7 +5,14 @@ import { runThrough, runUntil } from "../../support/run-clock.js";
 import { SingleNode } from "../../support/single-node.js";
 import { exportSamples, startExports } from "./export-samples.js";
 import { addGlobalTable, GLOBAL_SAMPLES } from "./global-samples.js";
-import { importSamples, restoreSamples, VECTOR_INDEX } from "./load-samples.js";
+import {
+  addRestoreSource,
+  bulkSamples,
+  importSamples,
+  restoreSamples,
+  startBulkLoads,
+  VECTOR_INDEX,
+} from "./load-samples.js";
 import { createTable, globalIndex, tableRequest } from "../../support/tables.js";
 import { listOf, vectorIndex, vectorTable } from "../../support/vectors.js";
 
@@ -24,6 +31,7 @@ const PROVISIONED = { ReadCapacityUnits: 5, WriteCapacityUnits: 6 };
 const ON_DEMAND = { MaxReadRequestUnits: 7, MaxWriteRequestUnits: 8 };
 const WARM = { ReadUnitsPerSecond: 13_000, WriteUnitsPerSecond: 5_000 };
 const IMPORT = { S3BucketSource: { S3Bucket: "data" }, InputFormat: "CSV" };
+const INSIGHTS = { TableName, ContributorInsightsAction: "ENABLE" };
 const STREAM = { StreamEnabled: true, StreamViewType: "NEW_IMAGE" };
 
 /** Returns a new node with a fixed set of tables and items. */
@@ -32,7 +40,7 @@ async function prepared(): Promise<SingleNode> {
   const newUuid = (): string => `00000000-0000-4000-8000-${String(++count).padStart(12, "0")}`;
   const node = new SingleNode({
     partitionCount: 2,
-    config: { acceptKmsKeys: true },
+    config: { acceptKmsKeys: true, anyExportPeriod: true },
     newUuid,
     regions: { client: fakeRegion },
   });
@@ -48,6 +56,8 @@ async function prepared(): Promise<SingleNode> {
   });
   await node.feed();
   for (const s of [1, 2, 3]) await node.run("PutItem", { TableName, Item: { ...key(s), x: n(s), l: n(-s) } });
+  for (const IndexName of [undefined, "global"])
+    await node.run("UpdateContributorInsights", { ...INSIGHTS, IndexName });
   const ResourceArn = (await node.run("DescribeTable", { TableName })).Table.TableArn;
   await node.run("PutResourcePolicy", { ResourceArn, Policy: policy("dynamodb:GetItem", ResourceArn) });
   return node;
@@ -102,7 +112,8 @@ export function nodeFor(operation: string): Promise<SingleNode> {
   if (operation.includes("Export"))
     return preparedWithRecovery().then((node) => startExports(node, TableName));
   if (operation === "UpdateTable" || operation === "DescribeTable") return prepared().then(addGlobalTable);
-  if (operation.includes("PointInTime")) return preparedWithRecovery();
+  if (operation.startsWith("Restore")) return prepared().then(addRestoreSource);
+  if (operation.includes("Bulk")) return prepared().then(startBulkLoads);
   if (operation.includes("Import")) return preparedWithImports();
   return operation.includes("Backup") ? preparedWithBackups() : prepared();
 }
@@ -157,7 +168,8 @@ export async function samples(): Promise<readonly Sample[]> {
     ...(await streamSamples(node, LatestStreamArn)),
     ...(await backupSamples()),
     ...(await exportSamples(await nodeFor("ListExports"), TableArn)),
-    ...(await restoreSamples(await preparedWithBackups(), await preparedWithRecovery(), TableArn)),
+    ...(await restoreSamples(await prepared().then(addRestoreSource))),
+    ...(await bulkSamples(await nodeFor("ListBulkOperations"), TableName)),
     ...(await importSamples(await preparedWithImports(), IMPORT)),
   ];
 }
@@ -312,13 +324,17 @@ async function tableSamples(node: SingleNode, ResourceArn: string): Promise<read
     ["DescribeTable", { TableName }],
     ["DescribeContinuousBackups", { TableName }],
     ["DescribeContributorInsights", { TableName, IndexName: "global" }],
-    ["ListContributorInsights", { TableName, MaxResults: 5, NextToken: "next" }],
+    ["ListContributorInsights", { TableName, MaxResults: 1 }],
+    ["ListContributorInsights", { NextToken: `${TableName},` }],
+    [
+      "UpdateContributorInsights",
+      { ...INSIGHTS, IndexName: "global", ContributorInsightsMode: "THROTTLED_KEYS" },
+    ],
     ["DescribeKinesisStreamingDestination", { TableName }],
     ["DescribeTableReplicaAutoScaling", { TableName }],
     ["DescribeGlobalTable", { GlobalTableName: TableName }],
     ["DescribeGlobalTableSettings", { GlobalTableName: TableName }],
     ["ListGlobalTables", { ExclusiveStartGlobalTableName: TableName, Limit: 5, RegionName: "eu-west-1" }],
-    ["ListBulkOperations", { MaxResults: 5, NextToken: "next" }],
     ["DescribeTimeToLive", { TableName }],
     ["UpdateTimeToLive", { TableName, TimeToLiveSpecification: { Enabled: true, AttributeName: "t" } }],
     ["ListTables", { ExclusiveStartTableName: "Others", Limit: 1 }],

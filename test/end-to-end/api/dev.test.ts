@@ -14,7 +14,9 @@ import { IAM } from "@aws-sdk/client-iam";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { findLocalAdmin } from "../../../cli/admin/local-admin.js";
 import type * as testing from "../../../cli/testing/index.js";
+import { CoveyClient } from "../../../client/covey-client.js";
 import { IS_LONG } from "../../harness/mode.js";
+import { needs } from "../../harness/requirements.js";
 import { freePlacement } from "../../support/free-placement.js";
 import { MAIN, REPOSITORY } from "../../support/local-nodes.js";
 import { Program } from "../support/program.js";
@@ -58,6 +60,15 @@ describe("the local node that startCovey() starts for an application's tests", (
     const expires = { N: String(Math.floor((Date.now() + afterMs) / 1_000)) };
     return client.putItem({ TableName: "items", Item: { id: { S: id }, expires } });
   };
+
+  it("serves its three ports on ::1 too", needs("ipv6"), async () => {
+    const overIpv6 = (address: string) => address.replace("127.0.0.1", "[::1]");
+    await new DynamoDB({ ...db.config, endpoint: overIpv6(db.endpoint) }).createTable(table("items"));
+    expect((await fetch(`${overIpv6(db.adminEndpoint)}/readyz`)).status).toBe(200);
+    const own = new CoveyClient({ endpoints: [overIpv6(db.grpcEndpoint)] });
+    onTestFinished(() => own.close());
+    expect((await own.listTables({})).tableNames).toEqual(["items"]);
+  });
 
   it("uses each request's region in ARNs, and shows all regions the same tables", async () => {
     const { TableDescription } = await client.createTable(table("items"));

@@ -54,7 +54,7 @@ it("runs every example in the help of export, import and tail", async () => {
       runs.set(example, stdout + stderr);
     }
   }
-  expect(runs.size).toBe(7);
+  expect(runs.size).toBe(8);
   expect(runs.get("covey export chat chat.json.gz")).toMatch(
     /^exported 1 item .*\n.*not a point-in-time snapshot.*\n$/,
   );
@@ -110,7 +110,9 @@ it("covey import reports invalid lines with their line numbers and reasons, and 
   expect(linesOf(await shell.ok("covey scan mixed --attributes v")).sort()).toEqual(['{"v":"last"}', "{}"]);
   expect(shell.has("mixed.json.checkpoint")).toBe(false);
 
-  const huge = await shell.run(`(head -c 500000000 /dev/zero; echo; echo '{"id": 9}') | covey import mixed`);
+  const huge = await shell.run(
+    `(head -c 500000000 /dev/zero; echo; echo '{"id": 9}') | covey import mixed --format jsonl`,
+  );
   expect(huge.stderr).toMatch(/^line 1: the line is longer than 4 MiB\ncovey: imported 1 item /);
   expect(shell.peakMegabytes).toBeLessThan(300);
 
@@ -125,7 +127,7 @@ it("covey import reports invalid lines with their line numbers and reasons, and 
   );
   for (const [line, message] of [
     ["import mixed hole.gz", "more follows its end"],
-    ["import mixed damaged.gz", "the gzip data is damaged (incorrect data check)\n"],
+    ["import mixed damaged.gz", "the gzip data is damaged (incorrect data check); nothing was imported\n"],
     ["import mixed cut.gz", "the gzip data is damaged"],
     ["import mixed nothing.json", "cannot read nothing.json: no such file"],
     ["import mixed mixed.json --rejects ./mixed.json", "must not be the file to import"],

@@ -4,7 +4,7 @@
  * Method: the table has more changes than the reader keeps in memory, so it sorts them in the data directory.
  */
 import { randomBytes } from "node:crypto";
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { DynamoDB, paginateScan } from "@aws-sdk/client-dynamodb";
@@ -17,7 +17,7 @@ import { enableRecovery, useBackupCluster, type Item } from "./harness.js";
 
 const TableName = "orders";
 const S3Bucket = "exports";
-const cluster = useBackupCluster();
+const cluster = useBackupCluster({ environment: { COVEY_ANY_EXPORT_PERIOD: "true" } });
 
 async function write(from: number, to: number): Promise<void> {
   for (let i = from; i < to; i++) {
@@ -50,8 +50,26 @@ async function recordsOf(ExportArn: string | undefined): Promise<Record<string, 
   );
 }
 
+it("an export to a bucket that does not exist fails, and creates no folder", async () => {
+  const { db, store } = cluster();
+  await createTable(db, "unexported", { hash: "id" });
+  await enableRecovery(db, "unexported");
+  const { TableArn } = (await db.describeTable({ TableName: "unexported" })).Table!;
+  const { ExportArn } = (await db.exportTableToPointInTime({ TableArn, S3Bucket: "none" }))
+    .ExportDescription!;
+  const described = async () => (await db.describeExport({ ExportArn })).ExportDescription!;
+  await until("the export ends", async () => (await described()).ExportStatus !== "IN_PROGRESS");
+  expect(await described()).toMatchObject({
+    ExportStatus: "FAILED",
+    FailureCode: "S3NoSuchBucket",
+    FailureMessage: "The specified bucket does not exist",
+  });
+  expect(existsSync(join(store, "none"))).toBe(false);
+});
+
 it("a full plus an incremental export reproduce the table, although the node that began the export is killed", async () => {
-  const { db, nodes } = cluster();
+  const { db, nodes, store } = cluster();
+  mkdirSync(join(store, S3Bucket));
   await createTable(db, TableName, { hash: "id" });
   await enableRecovery(db, TableName);
   await write(0, 300);

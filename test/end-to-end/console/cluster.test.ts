@@ -1,6 +1,11 @@
 /** The pages Overview, Ring and Hot spots, while nodes fail and leave. The tests of a cluster build on each other. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { CreateTableCommand, PutItemCommand, waitUntilTableExists } from "@aws-sdk/client-dynamodb";
+import {
+  CreateTableCommand,
+  UpdateContributorInsightsCommand,
+  PutItemCommand,
+  waitUntilTableExists,
+} from "@aws-sdk/client-dynamodb";
 import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { IS_LONG } from "../../harness/mode.js";
@@ -44,6 +49,13 @@ for (const isSecured of IS_LONG ? [true, false] : [true])
       const href = await row.getByRole("link", { name: MARKUP }).getAttribute("href");
       expect(href).toBe(`#/items?${new URLSearchParams({ table: TableName, key: MARKUP }).toString()}`);
       const partition = Number(await row.getByRole("link").last().innerText());
+      await covey.sdk.send(
+        new UpdateContributorInsightsCommand({ TableName, ContributorInsightsAction: "ENABLE" }),
+      );
+      await page
+        .getByRole("region", { name: "most accessed keys" })
+        .getByRole("row", { name: MARKUP })
+        .waitFor();
       await expectAccessible(page);
       await saveScreenshots(page, "hot-spots");
 

@@ -1,11 +1,15 @@
 /** Goal: the Items page changes no value, loses no edit, and copes with large tables and items. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { BatchWriteItemCommand } from "@aws-sdk/client-dynamodb";
 import type { Page } from "playwright-core";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
+import { WORKBENCH_MODEL } from "../../cli/dynamodb/import-input.js";
 import { IS_LONG } from "../../harness/mode.js";
 import { needs } from "../../harness/requirements.js";
+import { TemporaryDirectory } from "../../support/guard.js";
 import { button, exported, gridOf, switchTo, tableWith } from "./data.js";
 import { expectAccessible, saveScreenshots, useConsole } from "./harness.js";
 
@@ -15,7 +19,7 @@ const LARGE_TABLE_ITEMS = IS_LONG ? 1_000_000 : 500;
 async function importFile(page: Page, name: string, buffer: Buffer): Promise<void> {
   await button(page, "Import").click();
   await page
-    .locator("input[type=file]")
+    .locator("input[type=file]:not([webkitdirectory])")
     .setInputFiles({ name, mimeType: "application/octet-stream", buffer });
   await button(page.getByRole("dialog"), "Import").click();
 }
@@ -42,7 +46,7 @@ describe("the Items page", needs("chromium"), () => {
     const damaged = gzipSync('{"id": 1}\n', { level: 0 });
     damaged.write("2", damaged.indexOf("1}"));
     await importFile(page, "damaged.json.gz", damaged);
-    await page.getByText("The file cannot be unpacked, so nothing was imported").waitFor();
+    await page.getByText(/it cannot be unpacked .*; nothing was imported/).waitFor();
     await button(page, "Cancel").click();
     await importFile(
       page,
@@ -179,6 +183,42 @@ describe("the Items page", needs("chromium"), () => {
     await button(page, "Save").click();
     await page.getByRole("dialog").waitFor({ state: "hidden" });
     expect(updates).toBe(1);
+  });
+
+  it("imports a folder with the formats of covey import, or nothing if one of them is unknown", async () => {
+    const documents = await tableWith(covey, ["things", "id:N"]);
+    const scan = async () =>
+      (await documents.scan({ TableName: "things" })).Items!.sort((a, b) => a["id"] - b["id"]);
+    const folder = new TemporaryDirectory("covey-import-");
+    onTestFinished(() => folder.remove());
+    const page = await covey.open("/items?table=things");
+    const importWith = async (files: Record<string, string | Buffer>): Promise<void> => {
+      for (const [name, content] of Object.entries(files)) writeFileSync(join(folder.path, name), content);
+      await button(page, "Import").click();
+      await page.locator("input[webkitdirectory]").setInputFiles(folder.path);
+      await button(page.getByRole("dialog"), "Import").click();
+    };
+    await importWith({
+      "model.json": JSON.stringify(WORKBENCH_MODEL),
+      "export.ion.gz": gzipSync("$ion_1_0 {Item:{id:2.,v:{{AP8=}}}}"),
+      "sheet.txt": Buffer.from("\ufeffid\tv\r\n3\t007\r\n", "utf16le"),
+      "array.zst": Buffer.from("KLUv/QRYWQAAW3siaWQiOiA0fV10cF2s", "base64"),
+      "z.json": "<html>",
+    });
+    await page.getByText("z.json: it is XML or HTML").waitFor();
+    expect(await scan()).toEqual([]);
+    await button(page, "Cancel").click();
+    await page.getByRole("dialog").waitFor({ state: "hidden" });
+    await importWith({ "z.json": '{"Items": [{"id": {"N": "5"}}], "NextToken": "a"}' });
+    await page.getByText(/Done. Imported 5 items.*it has NextToken/).waitFor();
+    await saveScreenshots(page, "items-import-folder");
+    expect(await scan()).toEqual([
+      { id: 1 },
+      { id: 2, v: Uint8Array.of(0, 255) },
+      { id: 3, v: "007" },
+      { id: 4 },
+      { id: 5 },
+    ]);
   });
 
   it("opens and edits an item of 400 KB with 1,000 attributes", async () => {

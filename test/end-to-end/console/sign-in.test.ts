@@ -150,7 +150,7 @@ describe("the console of a secured cluster", needs("chromium"), () => {
     const { headers, text } = await fetchRaw(admin, "/");
     expect(headers).toMatchObject({ "cache-control": "no-cache", "x-content-type-options": "nosniff" });
     expect(headers["content-security-policy"]).toMatch(
-      /default-src 'none'; script-src 'self';.*frame-ancestors 'none'/,
+      /default-src 'none'; script-src 'self' 'wasm-unsafe-eval';.*frame-ancestors 'none'/,
     );
     const script = await fetchRaw(admin, /src="(.*?)"/.exec(text)![1]!, { "accept-encoding": "gzip" });
     expect(script.headers).toMatchObject({

@@ -164,6 +164,7 @@ npm() {
     "pack "*) touch "covey-$VERSION.tgz" && echo "covey-$VERSION.tgz" ;;
     "run client:pack") echo "covey-client-$VERSION.tgz" ;;
     "run bench") (cd "$REPOSITORY" && node dist/bench/main.js "${@:4}") ;;
+    "run bench:ycsb") (cd "$REPOSITORY" && node dist/bench/ycsb.js "${@:4}") ;;
     "install "*) for _package in "${@:2}"; do _install "$_package" || return; done ;;
     *) command npm --offline "$@" ;;
   esac

@@ -43,7 +43,7 @@ export class Region {
     await this.nodes.startAll();
   }
 
-  /** The endpoints at which other regions reach this one, with commas between them. */
+  /** Comma-separated endpoints that other regions use to reach this one. */
   get urls(): string {
     return this.nodes.http.map((url) => `https://${this.name}:${new URL(url).port}`).join(",");
   }

@@ -12,8 +12,9 @@ export class Program {
   readonly #killAtExit = (): void => void this.#process.kill("SIGKILL");
 
   /** `file` is either absolute or relative to the build directory, such as "node/local-cluster.js". */
-  constructor(file: string, args: readonly string[]) {
+  constructor(file: string, args: readonly string[], environment: NodeJS.ProcessEnv = {}) {
     this.#process = spawn(process.execPath, [resolvePath(REPOSITORY, "dist", file), ...args], {
+      env: { ...process.env, ...environment },
       stdio: ["ignore", "pipe", "pipe"],
     });
     this.#process.stdout!.on("data", (text: Buffer) => (this.#output += text.toString()));
@@ -35,7 +36,7 @@ export class Program {
     return this.#errors;
   }
 
-  signal(signal: "SIGINT" | "SIGTERM" | "SIGKILL"): void {
+  signal(signal: "SIGINT" | "SIGTERM" | "SIGKILL" | "SIGSTOP" | "SIGCONT"): void {
     this.#process.kill(signal);
   }
 

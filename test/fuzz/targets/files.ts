@@ -1,17 +1,22 @@
 /** What a node reads from an object store: the files of imports, backup objects, and the store's own responses. */
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
+import { InputError } from "../../../cli/dynamodb/values.js";
 import { CoveyError } from "../../../core/errors.js";
 import { canonicalItem, decodeItem } from "../../../core/items/item-codec.js";
 import { DamagedObjectError } from "../../../core/object-store.js";
-import { RecordSplitter } from "../../../core/record-splitter.js";
 import { itemLine } from "../../../database/backup/formats/export-lines.js";
-import { newLineParser, type ImportFormat } from "../../../database/backup/formats/import-lines.js";
-import { InvalidInput, SlowInput, type Within } from "../../../database/backup/formats/invalid-input.js";
-import { unzstd } from "../../../database/backup/formats/zstd.js";
+import {
+  newLineParser,
+  newSplitter,
+  type ImportFormat,
+} from "../../../database/backup/formats/import-lines.js";
+import { InvalidInput, SlowInput, type Within } from "../../../core/formats/invalid-input.js";
+import { unzstd } from "../../../core/formats/zstd.js";
 import { ArchiveKeys } from "../../../database/backup/store/archive-keys.js";
 import { LAZY_FORMATS } from "../../../node/composition/lazy-formats.js";
 import { readListPage } from "../../../storage/objects/s3-xml.js";
+import { read, WORKBENCH_MODEL } from "../../cli/dynamodb/import-input.js";
 import { IS_LONG } from "../../harness/mode.js";
 import { chunksOf, mustAccept, type Seed, type Target } from "../target.js";
 import { ITEM } from "./requests.js";
@@ -22,8 +27,8 @@ const REFUSALS = [InvalidInput, SlowInput, CoveyError];
 const KEYS = ArchiveKeys.generate("cluster", (length) => Buffer.alloc(length));
 const SEALED = KEYS.seal("name", Buffer.from("content"));
 
-function recordsOf(chunks: readonly Buffer[], delimiter: string | undefined) {
-  const splitter = new RecordSplitter(delimiter);
+function recordsOf(chunks: readonly Buffer[], name: ImportFormat["name"]) {
+  const splitter = newSplitter({ name, delimiter: "," });
   const records = [...chunks.flatMap((chunk) => [...splitter.split(chunk)]), ...splitter.end()];
   return records.map((record) => ({ ...record, bytes: Buffer.from(record.bytes!) }));
 }
@@ -36,19 +41,18 @@ function importTarget(name: ImportFormat["name"], library: readonly string[], se
       { ...LAZY_FORMATS, within },
     );
   return {
-    covers: ["core/record-splitter", "core/items", "database/backup/formats", ...library],
+    covers: ["core/record-splitter", "core/formats", "core/items", "database/backup/formats", ...library],
     seeds,
     refusals: REFUSALS,
     run: async (bytes) => {
-      const delimiter = name === "CSV" ? "," : undefined;
-      const records = recordsOf([bytes], delimiter);
-      assert.deepEqual(recordsOf(chunksOf(bytes), delimiter), records);
+      const records = recordsOf([bytes], name);
+      assert.deepEqual(recordsOf(chunksOf(bytes), name), records);
       const [parser, ion] = [await parserOf(name, within), await parserOf("ION", (_limitMs, work) => work())];
       const lines = records.map((record) => record.bytes.toString());
       parser.readHeader?.(lines.shift() ?? "");
       for (const line of lines) {
-        const { json } = canonicalItem(parser.parse(line));
-        const again = mustAccept(() => canonicalItem(ion.parse(itemLine("ION", json).toString())));
+        const { json } = canonicalItem(parser.parse(line).Item);
+        const again = mustAccept(() => canonicalItem(ion.parse(itemLine("ION", json).toString()).Item));
         // Skip items with lone surrogates, which Ion cannot hold. JSON.stringify writes them as escapes.
         if (!json.includes("\\ud")) assert.deepEqual(decodeItem(again.json), decodeItem(json));
       }
@@ -60,6 +64,7 @@ function importTarget(name: ImportFormat["name"], library: readonly string[], se
 export const FILES: Record<string, Target> = {
   "import-json": importTarget("DYNAMODB_JSON", [], () => [
     JSON.stringify({ Item: ITEM }),
+    JSON.stringify({ Item: ITEM }, null, 1).repeat(2),
     '{"Item":{"\\u0000 a":{"S":"\\ud83d\\ude00\\u007f"}}}\n',
   ]),
   "import-ion": importTarget("ION", ["node_modules/ion-js/dist/commonjs/es6/IonParserTextRaw"], () => [
@@ -67,8 +72,24 @@ export const FILES: Record<string, Target> = {
     `$ion_symbol_table::{symbols:["a"]} {Item:{$10:0x1F,'b':'''long''' /* c */,d:1d-2,e:null.int,f:"\\U0001F600\\x41"}}`,
   ]),
   "import-csv": importTarget("CSV", ["core/csv-fields"], () => ['n,name,text\n1.0,"a ""b""\nc",\n2,✓,""\n']),
+  // What `covey import` and the console read. It gives the same items however the file is cut.
+  "import-any": {
+    covers: ["cli/dynamodb/import", "core/formats", "core/record-splitter", "core/csv-fields"],
+    seeds: () => [
+      '[{"id": 1, "a": ["]\\""]}, 7]\n[]',
+      '{"id": 1}{"Item":\n {"id": {"N": "2"}}}\n{"id',
+      '{"RequestItems": {"things": [{"PutRequest": {"Item": {"id": {"N": "1"}}}}]}, "NextToken": null}',
+      Buffer.from('\ufeffsep=;\nid;a\r\n1;"b\n"', "utf16le"),
+      JSON.stringify(WORKBENCH_MODEL),
+    ],
+    refusals: [InputError, CoveyError],
+    run: async (bytes) => {
+      const whole = await read(bytes, { within });
+      assert.deepEqual(await read(bytes, { within, chunkBytes: chunksOf(bytes)[0]?.length ?? 1 }), whole);
+    },
+  },
   zstd: {
-    covers: ["database/backup/formats/zstd", "node_modules/fzstd"],
+    covers: ["core/formats/zstd", "node_modules/fzstd"],
     seeds: () =>
       [
         "KLUv/QRYBQEAyHsiSXRlbSI6eyJwIjp7IlMiOiJhIn19fQoBACGjcwzJpimq",

@@ -130,7 +130,7 @@ describe("the gRPC stream that multiplexes database calls", () => {
       return {};
     };
     const stream = openPipeline(fixture.client);
-    const frames = collectFrames(stream, 7);
+    const frames = collectFrames(stream, 8);
     stream.write({
       calls: [
         call(1, { fail: "condition" }),
@@ -140,6 +140,7 @@ describe("the gRPC stream that multiplexes database calls", () => {
         call(5, {}, { operation: "Nope" }),
         call(6, {}, { operationId: "x".repeat(65) }),
         call(7),
+        call(8, {}, { operation: "EnableKinesisStreamingDestination" }),
       ],
     });
     const replies = new Map(

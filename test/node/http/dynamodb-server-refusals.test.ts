@@ -55,9 +55,13 @@ describe.each(WAYS)("the DynamoDB endpoint (HTTP parser: %s)", (way) => {
       expect(reply.headers["content-type"]).toBe("application/x-amz-json-1.0");
     });
 
-    it("an operation that is not implemented yet gets an error that says so", async () => {
-      const reply = await endpoint.send({ headers: signedRequest("StartBulkPutItems"), body: "{}" });
-      const message = "StartBulkPutItems is not supported by this version of Covey";
+    it("a refused operation gets an error that says what to use instead", async () => {
+      const reply = await endpoint.send({
+        headers: signedRequest("EnableKinesisStreamingDestination"),
+        body: "{}",
+      });
+      const message =
+        "EnableKinesisStreamingDestination is not supported: Covey cannot write to Kinesis; use `covey sink kafka` to send a table's changes to Kafka";
       expectError(reply, 400, "com.amazon.coral.service#UnknownOperationException", message);
     });
 

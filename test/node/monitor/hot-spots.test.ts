@@ -73,3 +73,59 @@ it("the hot key report omits the keys of a deleted table after a new table takes
   await create();
   expect(hot([allow("*")])).toMatchObject({ tables: [], keys: [] });
 });
+
+const TableName = "chat";
+const Key = { id: { S: "k" }, n: { N: "1" } };
+const setInsights = (node: SingleNode, more: object = {}) =>
+  node.run("UpdateContributorInsights", { TableName, ContributorInsightsAction: "ENABLE", ...more });
+
+it("Contributor Insights show the keys of a quiet table or index beside a busy one, while they are enabled (H5)", async () => {
+  const { node, hot } = await start();
+  await createTable(node, "busy", "id:S");
+  await setInsights(node, { TableName: "busy" });
+  const shown = async () => {
+    node.clock.nowMs += 10_000;
+    await node.run("GetItem", { TableName, Key });
+    await node.run("ExecuteStatement", { Statement: "SELECT * FROM chat.by_author WHERE author = 'ada'" });
+    for (let i = 0; i < 240; i++)
+      await node.run("GetItem", { TableName: "busy", Key: { id: { S: `key${i >> 2}` } } });
+    return hot([allow("*")], 2).insights!.filter(({ table }) => table === TableName);
+  };
+  const ofIndex = { index: "by_author", key: [{ value: { S: "ada" } }], throttled: false };
+  expect(await shown()).toEqual([]);
+  await setInsights(node, { IndexName: "by_author" });
+  expect(await shown()).toMatchObject([ofIndex]);
+  await setInsights(node);
+  expect(await shown()).toMatchObject([{ key: [{ value: Key.id }], readsPerSecond: 0.4 }, ofIndex]);
+  expect(hot([allow("GetItem Query")]).insights!.map(({ key }) => key)).toEqual(Array(12).fill(undefined));
+  await setInsights(node, { ContributorInsightsAction: "DISABLE" });
+  expect(await shown()).toMatchObject([ofIndex]);
+});
+
+it.each([
+  ["GetItem", { TableName, Key }],
+  ["PutItem", { TableName, Item: Key }],
+  ["Query", { TableName, KeyConditionExpression: "id = :v", ExpressionAttributeValues: { ":v": Key.id } }],
+  ["ExecuteStatement", { Statement: "SELECT * FROM chat WHERE id = 'k'" }],
+  ["BatchGetItem", { RequestItems: { chat: { Keys: [Key] } } }],
+  ["BatchWriteItem", { RequestItems: { chat: [{ DeleteRequest: { Key } }] } }],
+  ["TransactGetItems", { TransactItems: [{ Get: { TableName, Key } }] }],
+  ["TransactWriteItems", { TransactItems: [{ Delete: { TableName, Key } }] }],
+])(
+  "in the mode THROTTLED_KEYS, Contributor Insights count a %s only if it is throttled (H5)",
+  async (operation, input) => {
+    const { node, hot } = await start();
+    await setInsights(node, { ContributorInsightsMode: "THROTTLED_KEYS" });
+    await node.run("UpdateTable", {
+      TableName,
+      OnDemandThroughput: { MaxReadRequestUnits: 2, MaxWriteRequestUnits: 2 },
+    });
+    await expect(async () => {
+      for (let i = 0; i < 100; i++) await node.run(operation, input);
+    }).rejects.toThrow("Throughput exceeds");
+    const rate = /Put|Write/.test(operation) ? "writesPerSecond" : "readsPerSecond";
+    expect(hot([allow("*")]).insights).toMatchObject([
+      { key: [{ value: Key.id }], throttled: true, [rate]: 0.2 },
+    ]);
+  },
+);

@@ -65,6 +65,11 @@ export class SimulatedObjectStore {
     return new StoreOf(new Map(this.#objects));
   }
 
+  /** Stores a file of a user, at once. */
+  upload(name: string, bytes: Uint8Array): void {
+    this.#objects.set(name, bytes);
+  }
+
   get isUsed(): boolean {
     return this.#objects.size > 0;
   }

@@ -1,7 +1,9 @@
 /** A node in virtual time that runs its jobs, with the table Orders. */
-import { onTestFinished } from "vitest";
+import { onTestFinished, vi } from "vitest";
+import { CoveyError } from "../../../../core/errors.js";
 import type { BackupDependencies } from "../../../../database/backup/backup-services.js";
 import { readPoint } from "../../../../database/backup/objects/read-point.js";
+import { PartitionChanges } from "../../../../database/backup/partition-changes.js";
 import type { RequestContext } from "../../../../database/database.js";
 import { unevenMap } from "../../../support/local-partitions.js";
 import { runFor, runThrough, runUntil } from "../../../support/run-clock.js";
@@ -116,6 +118,15 @@ export class BackupNode extends SingleNode {
     let release!: () => void;
     const released = new Promise<void>((resolve) => (release = resolve));
     this.objects.before = (action, name) => (action === "put" && name.includes(part) ? released : undefined);
+    onTestFinished(release);
+    return release;
+  }
+
+  /** Makes the scans of bases fail until the returned function is called. */
+  holdScans(): () => void {
+    const scans = vi.spyOn(PartitionChanges.prototype, "scanItems");
+    scans.mockRejectedValue(new CoveyError("ServiceUnavailable", "no leader"));
+    const release = () => scans.mockRestore();
     onTestFinished(release);
     return release;
   }

@@ -232,12 +232,13 @@ describe("continuous backups", () => {
       PointInTimeRecoveryDescription: { PointInTimeRecoveryStatus, ...more },
     });
     await expect(node.setRecovery(true, 36)).rejects.toMatchObject({ code: "ValidationException" });
-    expect(await node.setRecovery(true)).toEqual(described("ENABLED", { RecoveryPeriodInDays: 35 }));
-    await node.enableRecovery();
     const times = {
       EarliestRestorableDateTime: expect.any(Number),
       LatestRestorableDateTime: expect.any(Number),
     };
+    expect(await node.setRecovery(true)).toEqual(
+      described("ENABLED", { RecoveryPeriodInDays: 35, ...times }),
+    );
     expect(await node.setRecovery(true, 7)).toEqual(
       described("ENABLED", { RecoveryPeriodInDays: 7, ...times }),
     );

@@ -45,7 +45,7 @@ it("a system backup cannot be deleted and expires after 35 days, but not early i
   await untilGone(node);
   const { BackupArn } = (await node.list())[0]!;
   expect((await node.error("DeleteBackup", { BackupArn })).message).toMatch(
-    /^A system backup cannot be deleted/,
+    /^Invalid Request: User is not allowed to delete the system backup/,
   );
   await node.skip(34.9 * DAY_MS);
   expect(await node.idsIn(BackupArn)).toEqual(["early", "late"]);

@@ -194,6 +194,7 @@ describe("an incremental export", () => {
     await node.put(item("updated", "new"));
     for (const pk of ["deleted", "brief"])
       await node.run("DeleteItem", { TableName, Key: { pk: { S: pk } } });
+    node.skipExportPeriod();
     const to = await node.archive();
     await node.put(item("untouched", "too late"));
 
@@ -253,6 +254,7 @@ describe("an incremental export", () => {
     const copy = new Map<string, Item>(full.records().map(({ Item }) => [Item.pk.S, Item]));
     for (let from = full.description.ExportTime; writes.length > 0;) {
       await write();
+      node.skipExportPeriod();
       const { description, records } = await exported(node, incremental({ ExportFromTime: from }));
       for (const { Keys, OldImage, NewImage } of records()) {
         expect(OldImage).toEqual(copy.get(Keys.pk.S));
@@ -320,7 +322,7 @@ describe("an export job", () => {
     reasons.push("denied");
     expect(await failureOf()).toMatch(/^S3AccessDenied: /);
     node.objects.missingBuckets.add("none");
-    expect(await failureOf({ S3Bucket: "none" })).toBe("S3NoSuchBucket: The bucket does not exist");
+    expect(await failureOf({ S3Bucket: "none" })).toBe("S3NoSuchBucket: The specified bucket does not exist");
     const name = node.backupObjects("/base/")[0]!;
     node.damage(name, "delete");
     expect(await failureOf()).toMatch(/^DamagedObject: /);

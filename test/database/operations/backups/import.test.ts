@@ -2,7 +2,7 @@ import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { CoveyError } from "../../../../core/errors.js";
-import { SlowInput } from "../../../../database/backup/formats/invalid-input.js";
+import { SlowInput } from "../../../../core/formats/invalid-input.js";
 import { decodeLoadResult } from "../../../../database/commands/load-command.js";
 import { decodeCommand } from "../../../../database/commands/write-command.js";
 import { BulkJobDriver } from "../../../../database/jobs/bulk/bulk-job-driver.js";
@@ -95,6 +95,21 @@ describe("ImportTable loads all items unchanged", () => {
       ProcessedSizeBytes: Buffer.byteLength(text) + 2,
       ErrorCount: 0,
       TableId: node.tables.usable("New").uuid,
+    });
+  });
+
+  it.each([
+    ["DYNAMODB_JSON", '{"Item":{"p":{"S":"a"}}}{"Item":{"p":{"S":"}{"}}}\n'],
+    ["DYNAMODB_JSON", '{\n  "Item": {"p": {"S": "a"}}\n} {"Item":\n{"p":{"S":"}{"}}}\n'],
+    ["ION", '$ion_1_0 {Item:{p:"a"}}$ion_symbol_table::{symbols:["p"]} {Item:{$10:"}{"}}\n'],
+    ["ION", '$ion_1_0\n{\n  Item:{p:"a"}\n}{Item:{p:"}{"}}\n'],
+  ])("from %s whose items share a line, or span several", async (InputFormat, text) => {
+    const { description, items } = await imported({ f: text }, { InputFormat });
+    expect(items).toEqual([{ p: { S: "a" } }, { p: { S: "}{" } }]);
+    expect(description).toMatchObject({
+      ImportStatus: "COMPLETED",
+      ImportedItemCount: 2,
+      ProcessedSizeBytes: text.length,
     });
   });
 
@@ -232,6 +247,24 @@ describe("an import job", () => {
     node.objects.missingBuckets.add("data");
     expect(await ended(node, await start(node))).toMatchObject({ FailureCode: "S3NoSuchBucket" });
     await runUntil(node.clock, () => node.tables.byName("New") === undefined);
+  });
+
+  it("resumes in the middle of a line, and counts each item once", async () => {
+    const text = [..."abcd"].map((p) => line(p).trim()).join("");
+    const node = nodeWith({ "1": text, "2": line("e").trim() + line("f") });
+    const parts: (number | undefined)[] = [];
+    node.objects.before = (action) => {
+      const isCut = action === "get" && parts.push(node.database.backup.imports.list()[0]!.state.part) === 1;
+      // The first read takes long enough for the cursor to be saved.
+      if (isCut) node.clock.nowMs += 2_000;
+      node.objects.objectsIn("data").set("in/1", Buffer.from(isCut ? text.slice(0, 60) : text));
+    };
+    expect(await ended(node, await start(node))).toMatchObject({
+      ImportStatus: "COMPLETED",
+      ImportedItemCount: 6,
+    });
+    expect(parts[1]).toBe(2);
+    expect(await node.itemsOf("New")).toHaveLength(6);
   });
 
   it("rereads a file that arrives truncated", async () => {

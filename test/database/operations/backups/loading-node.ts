@@ -18,8 +18,10 @@ export class LoadingNode extends SingleNode {
   }
 
   async untilJobsEnd(): Promise<void> {
-    const { restores, imports } = this.database.backup;
-    await runUntil(this.clock, () => restores.running().length + imports.running().length === 0);
+    const { restores, imports, bulkLoads } = this.database.backup;
+    await runUntil(this.clock, () =>
+      [restores, imports, bulkLoads].every((jobs) => jobs.running().length === 0),
+    );
   }
 
   /** Resolves to undefined if there is no such table. */

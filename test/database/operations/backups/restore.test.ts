@@ -55,7 +55,12 @@ describe("a restore to a point in time", () => {
     const RestoreDateTime = node.clock.nowMs / 1000;
     await runFor(node.clock, 3_000);
     await node.run("PutItem", { TableName: "Source", Item: item("a") });
-    const table = await restore(node, { ...SOURCE, RestoreDateTime });
+    const start = async () =>
+      (await node.call("RestoreTableToPointInTime", { ...SOURCE, RestoreDateTime }, { operationId: "one" }))
+        .TableDescription.RestoreSummary;
+    const summary = await start();
+    await node.untilJobsEnd();
+    const { Table: table } = await node.run("DescribeTable", { TableName: "Copy" });
 
     expect(await node.itemsOf("Copy")).toEqual(ITEMS);
     expect(await node.itemsOf("Copy", "global")).toEqual(ITEMS);
@@ -64,9 +69,10 @@ describe("a restore to a point in time", () => {
       TableStatus: "ACTIVE",
       ItemCount: 6,
       GlobalSecondaryIndexes: [{ IndexStatus: "ACTIVE", ItemCount: 6 }],
-      RestoreSummary: { RestoreDateTime: Math.floor(RestoreDateTime), RestoreInProgress: false },
     });
-    expect(table.RestoreSummary.SourceTableArn).toMatch(/:table\/Source$/);
+    expect(summary).toMatchObject({ RestoreDateTime: Math.floor(RestoreDateTime), RestoreInProgress: true });
+    expect(summary.SourceTableArn).toMatch(/:table\/Source$/);
+    expect([table.RestoreSummary, await start()]).toEqual([undefined, summary]);
     const [source, copy] = [node.tables.usable("Source"), node.tables.usable("Copy")];
     expect([copy.tags, copy.recovery, table.StreamSpecification]).toEqual([[], undefined, undefined]);
     expect(copy.keyring!.wrappedKeys()).not.toEqual(source.keyring!.wrappedKeys());
@@ -81,7 +87,7 @@ describe("a restore to a point in time", () => {
     await node.call("UpdateTable", {
       TableName: "Source",
       AttributeDefinitions: [{ AttributeName: "g", AttributeType: "S" }],
-      GlobalSecondaryIndexUpdates: [{ Create: globalIndex("later g:S - ALL").index }],
+      GlobalSecondaryIndexUpdates: [{ Create: globalIndex("other g:S - KEYS_ONLY").index }],
     });
     const other = { ...globalIndex("other g:S - KEYS_ONLY").index, ProvisionedThroughput: THROUGHPUT };
     const table = await restore(node, {
@@ -349,7 +355,16 @@ describe("the bulk writes that fill a restored table", () => {
     const large = item("a", { g: { S: "x" }, v: { S: "\u0001".repeat(390_000) } });
     const node = await withSource([large], ["global g:S - KEYS_ONLY"]);
     const indexes = Array.from({ length: 14 }, (_, i) => globalIndex(`index${i} g:S - ALL`).index);
-    const table = await restore(node, { ...LATEST, GlobalSecondaryIndexOverride: indexes });
+    // A point in time is restored with the indexes that the table has now.
+    const RestoreDateTime = node.database.backup.archives.end;
+    await node.run("DeleteItem", { TableName: "Source", Key: item("a") });
+    for (const Create of indexes)
+      await node.call("UpdateTable", {
+        TableName: "Source",
+        AttributeDefinitions: [{ AttributeName: "g", AttributeType: "S" }],
+        GlobalSecondaryIndexUpdates: [{ Create }],
+      });
+    const table = await restore(node, { ...SOURCE, RestoreDateTime, GlobalSecondaryIndexOverride: indexes });
     expect(table.GlobalSecondaryIndexes).toMatchObject(indexes.map(() => ({ ItemCount: 1 })));
     expect(await runThrough(node.clock, node.itemsOf("Copy", "index13"))).toEqual([large]);
   });

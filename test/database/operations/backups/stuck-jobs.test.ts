@@ -78,6 +78,7 @@ describe("a restore, import, export or verification that cannot succeed", () => 
   it("an export is refused if its S3 prefix would make the manifest's name too long", async () => {
     const node = await startNode();
     const request = INCREMENTAL(await node.archive());
+    node.skipExportPeriod();
     await expect(start(node, "export", {}, { ...request, S3Prefix: "x".repeat(968) })).rejects.toThrow(
       /at most 1024 bytes/,
     );
@@ -89,6 +90,7 @@ describe("a restore, import, export or verification that cannot succeed", () => 
     const node = await startNode();
     const { exports } = node.database.backup;
     const request = INCREMENTAL(await node.archive());
+    node.skipExportPeriod();
     onRead(node, away);
     await start(node, "export", {}, request);
     await runFor(node.clock, 10_000);
@@ -244,14 +246,31 @@ describe("the object store's internal path", () => {
   );
 
   it.each(["restore", "import", "export"] as const)(
-    "does not leak in the error when an ordinary user's %s fails",
+    "does not leak in the error when a request to %s fails, but is logged for the operator",
     async (kind) => {
       const node = await startNode();
       node.objects.before = () => Promise.reject(new ObjectStoreError("unreachable", PATH));
       await expect(start(node, kind, { tenant: "alice" })).rejects.toThrow(
         /^The object store cannot be used now/,
       );
-      await expect(start(node, kind)).rejects.toThrow(PATH);
+      await expect(start(node, kind)).rejects.toThrow(/^this node cannot use the object store\. [\w ]+$/);
+      expect(node.logged).toContainEqual(expect.objectContaining({ reason: expect.stringContaining(PATH) }));
+    },
+  );
+
+  it.each(["restore", "export"] as const)(
+    "does not leak if a request to %s cannot store the newest changes",
+    async (kind) => {
+      const node = await startNode();
+      await runFor(node.clock, 2_000);
+      node.objects.before = (action) => {
+        if (action === "put") throw new ObjectStoreError("unreachable", PATH);
+      };
+      const now = node.clock.nowMs / 1_000;
+      const times = { UseLatestRestorableTime: false, RestoreDateTime: now, ExportTime: now };
+      await expect(start(node, kind, { tenant: "alice" }, times)).rejects.toThrow(
+        /^The object store cannot be used now/,
+      );
     },
   );
 });

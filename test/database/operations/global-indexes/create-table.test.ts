@@ -79,10 +79,7 @@ describe("CreateTable with global indexes", () => {
   it("gives an on-demand index its throughput limits", async () => {
     const limited = colorIndex("byColor", { OnDemandThroughput: { MaxReadRequestUnits: 9 } });
     await sdk.run("CreateTable", withIndexes([limited]));
-    expect((await described())[0].OnDemandThroughput).toEqual({
-      MaxReadRequestUnits: 9,
-      MaxWriteRequestUnits: -1,
-    });
+    expect((await described())[0].OnDemandThroughput).toEqual({ MaxReadRequestUnits: 9 });
   });
 
   const accepted: [string, object][] = [

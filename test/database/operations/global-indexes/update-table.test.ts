@@ -132,7 +132,7 @@ describe("UpdateTable of global indexes", () => {
       MaxReadRequestUnits: 7,
       MaxWriteRequestUnits: 8,
     });
-    expect(await limits({ MaxReadRequestUnits: -1 })).toMatchObject({ MaxReadRequestUnits: -1 });
+    expect(await limits({ MaxReadRequestUnits: -1 })).toEqual({ MaxWriteRequestUnits: 8 });
   });
 
   it("updates several indexes in one request, which may also create or delete one", async () => {

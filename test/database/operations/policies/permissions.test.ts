@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it, vi } from "vitest";
 import type { Permission } from "../../../../access/permission.js";
 import { OPERATIONS } from "../../../../database/operations/index.js";
+import { bulkRequest } from "../../../support/bulk-loads.js";
 import { allow, asAlice, policy, TABLES } from "../../../support/policies.js";
 import { runThrough, runUntil } from "../../../support/run-clock.js";
 import { SingleNode } from "../../../support/single-node.js";
@@ -21,8 +22,11 @@ import {
   type Call,
 } from "./game.js";
 
-/** These are authorized, and then fail because the table is not global. */
+/** These are authorized, and then fail because the table is not global, or the bulk load does not exist. */
 const FAILING: readonly Call[] = [
+  ...each("DescribeBulkOperation CancelBulkOperation", {
+    BulkOperationArn: TABLES.replace("table/", "bulk-operation/01700000000000-00000000"),
+  }),
   ...each("DescribeGlobalTable DescribeGlobalTableSettings", { GlobalTableName: TableName }),
   ...each("CreateGlobalTable UpdateGlobalTable UpdateGlobalTableSettings", { GlobalTableName: TableName }),
   ["DescribeTableReplicaAutoScaling", { TableName }],
@@ -50,6 +54,8 @@ function everyCall({ streamArn, shard, iterator, backupArn: BackupArn, importArn
     ...each("ListBulkOperations ListContributorInsights ListGlobalTables", {}),
     ...each("DescribeContributorInsights DescribeKinesisStreamingDestination", { TableName }),
     ["DescribeContributorInsights", { TableName, IndexName: "ByGame" }],
+    ["UpdateContributorInsights", { TableName, ContributorInsightsAction: "ENABLE" }],
+    ["UpdateContributorInsights", { TableName, IndexName: "ByGame", ContributorInsightsAction: "ENABLE" }],
     ...FAILING,
     ...each("TagResource UntagResource ListTagsOfResource", { ResourceArn, Tags, TagKeys: ["a"] }),
     ...[ResourceArn, streamArn].flatMap((arn) =>
@@ -68,6 +74,7 @@ function everyCall({ streamArn, shard, iterator, backupArn: BackupArn, importArn
     ["ExportTableToPointInTime", EXPORT_REQUEST],
     ...each("DescribeExport ListExports", { ExportArn: exportArn }),
     ["ImportTable", importRequest("New3")],
+    ["StartBulkPutItems", bulkRequest(TableName)],
     ...each("DescribeImport ListImports", { ImportArn: importArn }),
     ["ListImports", { TableArn: `${TABLES}New0` }],
     [
@@ -82,7 +89,9 @@ function everyCall({ streamArn, shard, iterator, backupArn: BackupArn, importArn
 
 function documented(): string[] {
   const page = readFileSync(new URL("../../../../docs/security/policies.md", import.meta.url), "utf8");
-  const rows = page.replaceAll("`", "").matchAll(/^\| ([A-Z]\w+) \| (.+) \| ((?:table|arn).+) \|(.*)\|$/gm);
+  const rows = page
+    .replaceAll("`", "")
+    .matchAll(/^\| ([A-Z]\w+) \| (.+) \| ((?:table|arn|bulk).+) \|(.*)\|$/gm);
   return [...rows].flatMap(([, operation, actions, resources, keys]) =>
     actions!
       .split(", ")
@@ -103,7 +112,7 @@ function rowOf(operation: string, { action, resource, values = {}, requestTags }
     .map((key) => key.replace("dynamodb:", ""));
   if (requestTags?.().size) keys.push("aws:requesttag", "aws:tagkeys");
   const form = resource
-    .replace(TABLES, "table/")
+    .replace(TABLES.replace("table/", ""), "")
     .replace(/Scores|Other/, "T")
     .replace(/New\d/, "N")
     .replace(/By\w+$/, "I")

@@ -39,7 +39,6 @@ describe("CreateTable", () => {
       ItemCount: 0,
       TableArn: "arn:aws:dynamodb:us-east-1:000000000000:table/Things",
       TableId: expect.stringMatching(/^[0-9a-f-]{36}$/),
-      WarmThroughput: { ReadUnitsPerSecond: 5, WriteUnitsPerSecond: 6, Status: "ACTIVE" },
       DeletionProtectionEnabled: false,
     });
   });
@@ -63,7 +62,7 @@ describe("CreateTable", () => {
       DeletionProtectionEnabled: true,
       TableClassSummary: { TableClass: "STANDARD_INFREQUENT_ACCESS" },
       OnDemandThroughput: { MaxReadRequestUnits: 10, MaxWriteRequestUnits: 5 },
-      SSEDescription: { Status: "ENABLED", SSEType: "AES256" },
+      SSEDescription: { Status: "ENABLED", SSEType: "KMS" },
     });
     expect(TableDescription.LocalSecondaryIndexes).toEqual([
       {

@@ -51,8 +51,8 @@ describe("descriptions of settings", () => {
   });
 
   it("an operation that does not exist is refused as unknown", async () => {
-    expect((await node.error("StartBulkPutItems", {})).code).toBe("UnknownOperationException");
-    expect(node.database.operations.has("StartBulkPutItems")).toBe(false);
+    expect((await node.error("MakeCoffee", {})).code).toBe("UnknownOperationException");
+    expect(node.database.operations.has("MakeCoffee")).toBe(false);
   });
 
   it("a request that is not a JSON object is refused with a type error", async () => {

@@ -4,6 +4,11 @@ import { createTable, tableRequest } from "../../../support/tables.js";
 
 const TableName = "Things";
 const FOREIGN_ARN = "arn:aws:kms:eu-west-1:111122223333:key/1234";
+const MANAGED = {
+  Status: "ENABLED",
+  SSEType: "KMS",
+  KMSMasterKeyArn: "arn:aws:kms:us-east-1:000000000000:key/00000000-0000-0000-0000-000000000000",
+};
 const ACCEPTING = { config: { acceptKmsKeys: true } };
 
 const withKey = (KMSMasterKeyId: string, more: object = {}) => ({
@@ -21,7 +26,14 @@ it("a customer's KMS key is refused by default, with an error that names the set
   expect(await node.error("CreateTable", tableRequest(TableName, "p:S", { request }))).toMatchObject(refusal);
   await createTable(node, TableName, "p:S", { request: withKey("alias/aws/dynamodb") });
   expect(await node.error("UpdateTable", { TableName, ...request })).toMatchObject(refusal);
-  expect(await described(node)).toEqual({ Status: "ENABLED", SSEType: "AES256" });
+  expect(await described(node)).toEqual(MANAGED);
+});
+
+it("the managed key is described as a KMS key, and a request may name it by that ARN", async () => {
+  const node = new SingleNode();
+  await createTable(node, TableName, "p:S", { request: { SSESpecification: { Enabled: true } } });
+  expect(await described(node)).toEqual(MANAGED);
+  await createTable(node, "Copy", "p:S", { request: withKey(MANAGED.KMSMasterKeyArn) });
 });
 
 it.each([
@@ -43,16 +55,17 @@ it("a table keeps its KMS key until an UpdateTable replaces or removes it", asyn
   };
   expect(await after(withKey(FOREIGN_ARN))).toMatchObject({ KMSMasterKeyArn: FOREIGN_ARN });
   expect(await after({ DeletionProtectionEnabled: true })).toMatchObject({ KMSMasterKeyArn: FOREIGN_ARN });
-  expect(await after({ SSESpecification: { Enabled: true } })).toEqual({
-    Status: "ENABLED",
-    SSEType: "AES256",
-  });
+  expect(await after({ SSESpecification: { Enabled: true } })).toEqual(MANAGED);
   expect(await after({ SSESpecification: { Enabled: false } })).toBeUndefined();
 });
 
 it.each([
   [withKey("1234", { SSEType: undefined }), true, "SSEType KMS is required"],
   [withKey("1234", { Enabled: false }), true, "if Enabled is false"],
+  [withKey("alias/aws/dynamodb", { SSEType: undefined }), true, "SSEType KMS is required"],
+  [withKey("1234", { Enabled: false, SSEType: undefined }), true, "KMSMasterKeyId can not be specified"],
+  [{ SSESpecification: { Enabled: false, SSEType: "KMS" } }, true, "SSEType can not be specified"],
+  [{ SSESpecification: { Enabled: true, SSEType: "AES256" } }, true, "SSEType AES256 is not supported"],
   [withKey("k".repeat(2_049)), true, "length less than or equal to 2048"],
   [withKey("1234"), false, "cannot be encrypted"],
 ])("CreateTable refuses an invalid SSESpecification (case %#)", async (request, encryptAtRest, message) => {

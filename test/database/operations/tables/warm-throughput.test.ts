@@ -17,7 +17,7 @@ const onIndex = (change: object) => ({
   GlobalSecondaryIndexUpdates: [{ Update: { IndexName: "byColor", ...change } }],
 });
 
-function create(table: object, index: object): Promise<unknown> {
+function create(table: object, index: object) {
   return node.run("CreateTable", {
     ...tableRequest(TableName, "p:S", { globalIndexes: [INDEX], request: table }),
     GlobalSecondaryIndexes: [{ ...globalIndex(INDEX).index, ...index }],
@@ -96,5 +96,22 @@ it.each([
   async (table, index, message) => {
     await expect(create(table, index)).rejects.toThrow(message);
     expect((await node.run("ListTables", {})).TableNames).toEqual([]);
+  },
+);
+
+it.each([
+  [{}, {}, [undefined, undefined]],
+  [warm(12_000, 4_000), {}, ["UPDATING", undefined]],
+  [{}, warm(13_000), [undefined, "UPDATING"]],
+])(
+  "the response to CreateTable has only the warm throughput that was requested: table %j, index %j",
+  async (table, index, expected) => {
+    const { TableDescription: created } = await create(table, index);
+    const statuses = (one: typeof created) =>
+      [one, ...one.GlobalSecondaryIndexes].map(({ WarmThroughput }) => WarmThroughput?.Status);
+    expect(statuses(created)).toEqual(expected);
+    expect(created.BillingModeSummary).toEqual({ BillingMode: "PAY_PER_REQUEST" });
+    expect(statuses((await update(onIndex(warm(20_000)))).TableDescription)).toEqual(["ACTIVE", "UPDATING"]);
+    expect(statuses((await node.run("DescribeTable", { TableName })).Table)).toEqual(["ACTIVE", "ACTIVE"]);
   },
 );

@@ -157,29 +157,30 @@ describe("the validation of TransactWriteItems", () => {
   });
 
   it("cancels a transaction whose actions violate the key schema or the item size limit", async () => {
-    const sent = write([
-      add("a", 1),
-      put("b", 0, { Item: { id: { N: "1" } } }),
-      put("c", 0, { Item: { v: { N: "1" } } }),
-      remove("d", { Key: { id: { N: "1" } } }),
-      add("e", 0, { UpdateExpression: "SET t = :t", ...withText(409_600) }),
-    ]);
-    await expect(sent).rejects.toMatchObject(
-      canceledFor(
-        NONE,
-        invalid("One or more parameter values were invalid: Type mismatch for key id expected: S actual: N"),
-        invalid("One or more parameter values were invalid: Missing the key id in the item"),
-        invalid("The provided key element does not match the schema"),
-        invalid("Item size to update has exceeded the maximum allowed size"),
-      ),
-    );
+    const cases = [
+      [
+        put("b", 0, { Item: { id: { N: "1" } } }),
+        "One or more parameter values were invalid: Type mismatch for key id expected: S actual: N",
+      ],
+      [
+        put("c", 0, { Item: { v: { N: "1" } } }),
+        "One or more parameter values were invalid: Missing the key id in the item",
+      ],
+      [remove("d", { Key: { id: { N: "1" } } }), "The provided key element does not match the schema"],
+      [
+        add("e", 0, { UpdateExpression: "SET t = :t", ...withText(409_600) }),
+        "Item size to update has exceeded the maximum allowed size",
+      ],
+    ] as const;
+    for (const [action, message] of cases)
+      await expect(write([add("a", 1), action])).rejects.toMatchObject(canceledFor(NONE, invalid(message)));
     expect(await balances(sdk)).toEqual(UNCHANGED);
   });
 
   it.each([
     ["cannot include multiple operations on one item", check("a", { TableName: TABLE_ARN })],
     ["can only contain one of Check, Put, Update or Delete", { ...put("b"), ...remove("c") }],
-    ["can only contain one of", {}],
+    ["Invalid Request: TransactWriteRequest should contain Delete or Put or Update request", {}],
     ["Item size has exceeded the maximum allowed size", putSized("b", 409_601)],
     ["cannot contain an empty string value. Key: id", remove("")],
     ["Size of hashkey has exceeded", remove("x".repeat(2049))],

@@ -16,6 +16,12 @@ const DELETED_TABLE = TABLES[1];
 /** A restore may be this far from the time that was asked for. */
 const CERTAIN_MS = 15_000;
 const OVERWRITTEN = { S: "a client" };
+/** More would take the slots of the other restores (B23). */
+const EARLY_RESTORES_MAX = 4;
+
+interface Restoring {
+  readonly TableDescription: { readonly RestoreSummary: { readonly RestoreDateTime: number } };
+}
 
 interface Overwritten {
   readonly TableName: string;
@@ -44,6 +50,7 @@ export class BackupOperator {
   readonly #deletedBackups = new Set<string>();
   readonly #overwritten: Overwritten[] = [];
   #restoreCount = 0;
+  #earlyCount = 0;
 
   constructor(context: RunContext, readers: PointReaders) {
     this.#context = context;
@@ -179,6 +186,36 @@ export class BackupOperator {
     const items = await this.#itemsOnceActive(random, TargetTableName);
     if (items !== undefined)
       this.#context.points.push({ what: "a recent time", table, second, items, request });
+  }
+
+  /**
+   * Restores a table that has no restorable time yet, to its latest time or to one around its archive's start. That must be
+   * refused or give exactly that point. It may fail only if the archive can have ended, or lost an object (B13).
+   */
+  async restoreEarly(random: Random, table: string, mayHaveGaps: () => boolean): Promise<void> {
+    const { cluster, watch } = this.#run;
+    const node = cluster.anyNode(random);
+    const source = node?.tables.byName(table)?.table;
+    if (node === undefined || source?.recovery === undefined) return;
+    const { archives } = node.database.backup;
+    if (archives.windowOf(source).length > 0 || ++this.#earlyCount > EARLY_RESTORES_MAX) return;
+    const { era } = watch.logs;
+    const start = archives.openFor(source.id)?.start;
+    const TargetTableName = `Restored${++this.#restoreCount}`;
+    const { response } = await node.send<Restoring>("RestoreTableToPointInTime", {
+      SourceTableName: table,
+      TargetTableName,
+      ...(start === undefined || random.next() < 0.3
+        ? { UseLatestRestorableTime: true }
+        : { RestoreDateTime: start - 1 + nextInteger(random, 3) }),
+    });
+    if (response === undefined) return;
+    const second = response.TableDescription.RestoreSummary.RestoreDateTime;
+    const items = await this.#itemsOnceActive(random, TargetTableName);
+    if (items === undefined && !mayHaveGaps() && !this.isLastBackupSkipped && cluster.objects.lostCount === 0)
+      throw new InvariantViolation("B13", `the early restore to ${TargetTableName} failed`);
+    if (items !== undefined && watch.logs.era === era)
+      this.#context.points.push({ what: "an early restore", table, second, items });
   }
 
   /** Checks that no late load has replaced a client's write to a restored table (B17). */

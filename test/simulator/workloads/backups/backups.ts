@@ -232,6 +232,9 @@ class Backups implements Workload {
         backup === undefined ? { table: anyTable(random), span: 1 } : { backup },
       );
     });
+    repeat("early restores", 1_000, (random) =>
+      operator.restoreEarly(random, anyTable(random), () => this.#mayHaveGaps),
+    );
     // Rounds and bases overlap on several nodes, as they do when a node takes over from a slow one.
     repeat("rounds", 1_000, (random) =>
       onAnyNode(this.#context, random, ({ database }) => database.backup.archiver.advance()),
@@ -301,6 +304,7 @@ class Backups implements Workload {
       "sums of both tables": sums,
       backups: this.#operator.readBackups.size,
       restores: points.filter(({ what }) => what.startsWith("a restore")).length,
+      "early restores": points.filter(({ what }) => what === "an early restore").length,
       "backups of deleted tables": backups.filter(({ origin }) => origin === "deletedTable").length,
       gaps: this.#gaps.size,
       "damaged points": this.#readers.damagedCount,

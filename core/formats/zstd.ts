@@ -8,6 +8,7 @@
  */
 import { Decompress } from "fzstd";
 import xxhash from "xxhash-wasm";
+import { joinBytes } from "../record-splitter.js";
 import { InvalidInput, type Within } from "./invalid-input.js";
 
 const FRAME_MAGIC = 0xfd2fb528;
@@ -31,8 +32,8 @@ export async function* unzstd(chunks: AsyncIterable<Uint8Array>, within: Within)
   try {
     while (await input.has(1)) {
       const magic = await input.take(4);
-      if (magic.readUInt32LE() === FRAME_MAGIC) yield* readFrame(input, magic, within);
-      else if (magic.readUInt32LE() >>> 4 === SKIPPABLE_MAGIC) yield* skipFrame(input);
+      if (numberOf(magic) === FRAME_MAGIC) yield* readFrame(input, magic, within);
+      else if (numberOf(magic) >>> 4 === SKIPPABLE_MAGIC) yield* skipFrame(input);
       else throw damaged();
     }
   } finally {
@@ -41,14 +42,14 @@ export async function* unzstd(chunks: AsyncIterable<Uint8Array>, within: Within)
 }
 
 async function* skipFrame(input: Input): AsyncGenerator<Uint8Array> {
-  let left = (await input.take(4)).readUInt32LE();
+  let left = numberOf(await input.take(4));
   do {
     left -= (await input.take(Math.min(left, BLOCK_BYTES_MAX))).length;
     yield NO_BYTES;
   } while (left > 0);
 }
 
-async function* readFrame(input: Input, magic: Buffer, within: Within): AsyncGenerator<Uint8Array> {
+async function* readFrame(input: Input, magic: Uint8Array, within: Within): AsyncGenerator<Uint8Array> {
   const header = await readHeader(input);
   const hash = header.hasChecksum ? (await hashing).create64() : undefined;
   const output: Uint8Array[] = [];
@@ -56,12 +57,12 @@ async function* readFrame(input: Input, magic: Buffer, within: Within): AsyncGen
   let before = [magic, header.bytes];
   for (let isLast = false; !isLast; before = []) {
     const blockHeader = await input.take(3);
-    const fields = blockHeader.readUIntLE(0, 3);
+    const fields = numberOf(blockHeader);
     const size = fields >> 3;
     isLast = (fields & 1) === 1;
     if (size > BLOCK_BYTES_MAX) throw damaged();
     const content = await input.take(((fields >> 1) & 3) === REPEATED_BYTE_BLOCK ? 1 : size);
-    const block = Buffer.concat([...before, blockHeader, content]);
+    const block = joinBytes([...before, blockHeader, content]);
     within(BLOCK_MS_MAX, () => {
       try {
         decoder.push(block, isLast);
@@ -74,12 +75,14 @@ async function* readFrame(input: Input, magic: Buffer, within: Within): AsyncGen
       yield bytes;
     }
   }
-  if (hash !== undefined && (await input.take(4)).readUInt32LE() !== Number(hash.digest() & 0xffffffffn))
+  if (hash !== undefined && numberOf(await input.take(4)) !== Number(hash.digest() & 0xffffffffn))
     throw damaged();
 }
 
 /** Reads a frame's header, after the magic number. The returned bytes announce no checksum, since fzstd gets none. */
-async function readHeader(input: Input): Promise<{ readonly bytes: Buffer; readonly hasChecksum: boolean }> {
+async function readHeader(
+  input: Input,
+): Promise<{ readonly bytes: Uint8Array; readonly hasChecksum: boolean }> {
   const flags = (await input.take(1))[0]!;
   const isSingleSegment = (flags & 0x20) !== 0;
   const window = await input.take(isSingleSegment ? 0 : 1);
@@ -87,21 +90,21 @@ async function readHeader(input: Input): Promise<{ readonly bytes: Buffer; reado
   const contentSize = await input.take([isSingleSegment ? 1 : 0, 2, 4, 8][flags >> 6]!);
   if (dictionary.some((byte) => byte !== 0)) throw new InvalidInput("The file needs a ZSTD dictionary");
   const windowBytes = isSingleSegment
-    ? contentSize.reduceRight((sum, byte) => sum * 256 + byte, 0)
+    ? numberOf(contentSize)
     : 2 ** (10 + (window[0]! >> 3)) * (1 + (window[0]! & 7) / 8);
   if (windowBytes > WINDOW_BYTES_MAX)
     throw new InvalidInput(
       `The file needs a ZSTD window of more than ${WINDOW_BYTES_MAX >> 20} MiB: compress it at a lower level`,
     );
   return {
-    bytes: Buffer.concat([Buffer.of(flags & ~CHECKSUM_FLAG), window, dictionary, contentSize]),
+    bytes: joinBytes([Uint8Array.of(flags & ~CHECKSUM_FLAG), window, dictionary, contentSize]),
     hasChecksum: (flags & CHECKSUM_FLAG) !== 0,
   };
 }
 
 class Input {
   readonly #chunks: AsyncIterator<Uint8Array>;
-  #buffered = Buffer.alloc(0);
+  #buffered: Uint8Array = NO_BYTES;
 
   constructor(chunks: AsyncIterator<Uint8Array>) {
     this.#chunks = chunks;
@@ -111,17 +114,22 @@ class Input {
     while (this.#buffered.length < length) {
       const next = await this.#chunks.next();
       if (next.done === true) return false;
-      this.#buffered = Buffer.concat([this.#buffered, next.value]);
+      this.#buffered = joinBytes([this.#buffered, next.value]);
     }
     return true;
   }
 
-  async take(length: number): Promise<Buffer> {
+  async take(length: number): Promise<Uint8Array> {
     if (!(await this.has(length))) throw damaged();
     const taken = this.#buffered.subarray(0, length);
     this.#buffered = this.#buffered.subarray(length);
     return taken;
   }
+}
+
+/** Reads a little-endian number. */
+function numberOf(bytes: Uint8Array): number {
+  return bytes.reduceRight((sum, byte) => sum * 256 + byte, 0);
 }
 
 function damaged(): InvalidInput {

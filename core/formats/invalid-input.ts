@@ -1,4 +1,5 @@
-import { ITEM_BYTES_MAX } from "../../../core/items/item-size.js";
+/** The size limit of an item. The file with ITEM_BYTES_MAX does not load in a browser. */
+const NAMES_LENGTH_MAX = 400 * 1024;
 
 /** A line or file of an import that cannot be used. The message goes to the log, so it never quotes the input. */
 export class InvalidInput extends Error {}
@@ -12,7 +13,7 @@ export const ITEM_TOO_LARGE = "Item size has exceeded the maximum allowed size";
 export function nameCounter(): (name: string) => string {
   let length = 0;
   return (name) => {
-    if ((length += name.length) > ITEM_BYTES_MAX) throw new InvalidInput(ITEM_TOO_LARGE);
+    if ((length += name.length) > NAMES_LENGTH_MAX) throw new InvalidInput(ITEM_TOO_LARGE);
     return name;
   };
 }

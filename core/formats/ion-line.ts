@@ -1,12 +1,12 @@
-/** Converts one line of Ion text, such as `$ion_1_0 {Item:{Id:103.}}`, to DynamoDB JSON. Load this file lazily. */
+/** Converts one record of Ion text, such as `$ion_1_0 {Item:{Id:103.}}`, to DynamoDB JSON. Load this file lazily. */
 import { IonTypes, makeReader, type Reader } from "ion-js";
 import {
   attributeOf,
   setAttribute,
   type AttributeValue,
   type MutableItem,
-} from "../../../core/items/attribute-value.js";
-import { NESTING_LEVELS_MAX, TOO_DEEP } from "../../../core/items/nesting.js";
+} from "../items/attribute-value.js";
+import { NESTING_LEVELS_MAX, TOO_DEEP } from "../items/nesting.js";
 import { InvalidInput, nameCounter, type Within } from "./invalid-input.js";
 
 const SET_TYPES: ReadonlyMap<string, "S" | "N" | "B"> = new Map([
@@ -24,22 +24,33 @@ const LINE_MS_MAX = 1_000;
 type Counted = ReturnType<typeof nameCounter>;
 
 /** Throws InvalidInput, or the error of `within`. */
-export function parseIonLine(text: string, within: Within): unknown {
+export function parseIonLine(text: string, within: Within): { readonly Item: MutableItem } {
   return within(LINE_MS_MAX, () => parse(text));
 }
 
-function parse(text: string): unknown {
+function parse(text: string): { readonly Item: MutableItem } {
   try {
     const reader = makeReader(text);
     const line = reader.next() === IonTypes.STRUCT ? valueOf(reader, -1, nameCounter()).M : undefined;
     const item = line && attributeOf(line, "Item")?.M;
     if (item === undefined) throw new InvalidInput("The line is not a struct with the field Item");
     if (reader.next() !== null) throw new InvalidInput("The line has more than one value");
-    return item;
+    return {
+      ...Object.fromEntries(Object.entries(line!).map(([name, value]) => [name, memberOf(name, value)])),
+      Item: item,
+    };
   } catch (error) {
     // The library throws plain errors, which may quote the input.
     throw error instanceof InvalidInput ? error : new InvalidInput("The line is not valid Ion text");
   }
+}
+
+/** Returns a member of the record as JSON has it: expressions and attribute names are plain strings. */
+function memberOf(name: string, value: AttributeValue): unknown {
+  if (name !== "ExpressionAttributeNames" || value.M === undefined) return value.S ?? value.M ?? value;
+  return Object.fromEntries(
+    Object.entries(value.M).map(([alias, attribute]) => [alias, attribute.S ?? attribute]),
+  );
 }
 
 /** The item's attributes are at level 1. */
@@ -58,7 +69,7 @@ function valueOf(reader: Reader, level: number, counted: Counted): AttributeValu
       return { N: `${decimal.getCoefficient()}e${decimal.getExponent()}` };
     }
     case IonTypes.BLOB:
-      return { B: Buffer.from(reader.uInt8ArrayValue()!).toString("base64") };
+      return { B: btoa(Array.from(reader.uInt8ArrayValue()!, (byte) => String.fromCharCode(byte)).join("")) };
     case IonTypes.LIST:
       return listOf(reader, level, counted);
     case IonTypes.STRUCT:
