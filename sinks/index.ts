@@ -1,8 +1,8 @@
-/** The exports used by `covey sink`. */
+/** The exports used by `covey sink`. The Kafka sink is not among them, so that the others do not load its client. */
 export { JsonLines } from "./json-lines.js";
 export { checkedUrl } from "./post.js";
 export { runSink, type RunningSink } from "./run-sink.js";
 export { SearchIndex } from "./search-index.js";
-export type { Sink, SinkSource } from "./sink.js";
+export type { AnySink, SinkSource } from "./sink.js";
 export type { SinkStats } from "./sink-worker.js";
 export { Webhook } from "./webhook.js";

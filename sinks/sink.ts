@@ -22,6 +22,26 @@ export interface Sink {
   deliver(records: readonly StreamRecord[], signal: AbortSignal): Promise<readonly Refusal[]>;
 }
 
+/** A sink that takes each shard's records separately, so that it can shut out a worker that has lost the shard. */
+export interface ShardSink extends Pick<Sink, "views"> {
+  /** Like `Sink.deliver`. Calls for different shards overlap. */
+  deliverShard(
+    records: readonly StreamRecord[],
+    shard: LeasedShard,
+    signal: AbortSignal,
+  ): Promise<readonly Refusal[]>;
+}
+
+export interface LeasedShard {
+  readonly id: string;
+  /** Grows each time a worker takes the shard over. */
+  readonly fencingToken: number;
+  /** Atomically replaces the JSON value that is stored with the shard. Rejects once a later owner has done so. */
+  updateState<T>(change: (state: T | undefined) => Promise<T>): Promise<T>;
+}
+
+export type AnySink = Sink | ShardSink;
+
 /** Describes the table that a sink follows. */
 export interface SinkSource {
   readonly streamArn: string;

@@ -35,6 +35,8 @@ jobs:
             dev,
             import,
             transfer,
+            bulk,
+            kafka,
             backup,
             handoff,
             growth,

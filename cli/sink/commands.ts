@@ -6,6 +6,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { withConnectionOptions } from "../connection-flags.js";
 import { durationOption } from "../duration.js";
 import type { SinkOptions } from "./handlers.js";
+import type { KafkaFlags } from "./kafka.js";
 
 const MINUTE_MS = 60_000;
 
@@ -62,6 +63,36 @@ export function addSinkCommand(program: Command, environment: NodeJS.ProcessEnv 
       return run("files", options, async (source) => {
         return new JsonLines({ ...source, store: await createStore(), waitMs });
       });
+    });
+
+  addKafkaCommand(sink, environment);
+}
+
+function addKafkaCommand(sink: Command, environment: NodeJS.ProcessEnv): void {
+  subcommand(sink, "kafka <brokers>", "write changes to a Kafka topic, with the item's key as the message's")
+    .requiredOption("--topic <name>", "the topic, which must exist (required)")
+    .option("--tombstones", "write a delete as a message without a value, for a compacted topic")
+    .option("--kafka-tls", "connect to the brokers with TLS")
+    .addOption(
+      new Option("--sasl <mechanism>", "sign in with COVEY_KAFKA_USERNAME and COVEY_KAFKA_PASSWORD").choices([
+        "PLAIN",
+        "SCRAM-SHA-256",
+        "SCRAM-SHA-512",
+      ]),
+    )
+    .addHelpText(
+      "after",
+      "\nWrite the brokers as host:port, with commas between them." +
+        "\nCOVEY_KAFKA_CA, COVEY_KAFKA_CERT and COVEY_KAFKA_KEY hold PEM text or a file's path, and turn on TLS.",
+    )
+    .action(async (brokers: string, options: SinkOptions & KafkaFlags) => {
+      const { run } = await import("./handlers.js");
+      const { openKafka } = await import("./kafka.js");
+      // Sinks of the same name share the changes, but each topic needs all of them.
+      const { name = `sink-kafka-${options.table}-${options.topic}` } = options;
+      return run("kafka", { ...options, name }, (source, clock) =>
+        openKafka(brokers, options, environment, { ...source, clock }),
+      );
     });
 }
 

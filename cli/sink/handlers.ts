@@ -4,7 +4,13 @@ import { CommandError } from "../command-context.js";
 import type { Clock } from "../../core/clock.js";
 import { StartError } from "../../core/start-error.js";
 import { SystemClock } from "../../core/system.js";
-import { runSink, type RunningSink, type Sink, type SinkStats, type SinkSource } from "../../sinks/index.js";
+import {
+  runSink,
+  type RunningSink,
+  type AnySink,
+  type SinkStats,
+  type SinkSource,
+} from "../../sinks/index.js";
 import { createLogger } from "../../node/logging.js";
 import { EXIT_CANNOT_START, EXIT_STOPPED } from "../../node/node-process.js";
 import { serveSinkMetrics, SinkReport } from "./report.js";
@@ -21,7 +27,7 @@ export interface SinkOptions extends ConnectionOptions {
   readonly metricsPort?: number;
 }
 
-type CreateSink = (source: SinkSource, clock: Clock) => Sink | Promise<Sink>;
+type CreateSink = (source: SinkSource, clock: Clock) => AnySink | Promise<AnySink>;
 
 export async function run(kind: string, options: SinkOptions, createSink: CreateSink): Promise<void> {
   const { table: tableName, nodes, name = `sink-${kind}-${tableName}`, fromLatest = false } = options;

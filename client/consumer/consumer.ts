@@ -28,8 +28,15 @@ export interface ConsumerOptions {
   /**
    * Handles a batch of records from one shard, in order. The next batch is delivered after it resolves. If it rejects,
    * the same batch is redelivered after a delay.
+   *
+   * `fencingToken` grows each time a worker takes the shard over. A receiver that remembers the highest one can refuse
+   * a worker that has lost the shard and does not know it yet.
    */
-  readonly handle: (records: readonly StreamRecord[], shardId: string) => Promise<void> | void;
+  readonly handle: (
+    records: readonly StreamRecord[],
+    shardId: string,
+    fencingToken: number,
+  ) => Promise<void> | void;
   /** Called with errors from `handle` and any other errors that are retried. By default they are ignored. */
   readonly onError?: (error: unknown) => void;
   /**
@@ -277,7 +284,7 @@ export class StreamConsumer {
       checkpoint: lease.checkpoint,
       // A child goes on where its parent ended.
       fromLatest: fromLatest && lease.parent === "",
-      handle,
+      handle: (records, shardId) => handle(records, shardId, lease.counter),
       onError: (error) => onError?.(error),
     });
     const keeping = Promise.resolve();

@@ -6,6 +6,8 @@
  *
  * A worker that was paused may keep running briefly after losing its lease. Its next checkpoint fails, and the new
  * owner resumes from the last saved one, so records are delivered at least once.
+ *
+ * Items without a counter are ignored. A sink keeps its own state in such items.
  */
 import type { Clock } from "../../core/clock.js";
 import type { CoveyClient } from "../covey-client.js";
@@ -13,7 +15,7 @@ import { ConditionalCheckFailedError } from "../errors.js";
 import type { ReturnedItem } from "../requests.js";
 import { createKeyTable } from "./key-table.js";
 
-const KEY = "lease";
+export const LEASE_KEY = "lease";
 const WORKER_PREFIX = "worker/";
 
 export interface Lease {
@@ -53,7 +55,7 @@ export class LeaseTable {
 
   /** Creates the table if needed and resolves once it is usable. */
   async open(): Promise<void> {
-    await createKeyTable({ ...this.#options, key: KEY });
+    await createKeyTable({ ...this.#options, key: LEASE_KEY });
   }
 
   /** Returns the shard leases, and records the workers' heartbeats as a side effect. */
@@ -61,7 +63,7 @@ export class LeaseTable {
     const { client, clock, tableName } = this.#options;
     const leases: Lease[] = [];
     for await (const item of client.paginateScan({ tableName, consistentRead: true }).items())
-      leases.push(leaseOf(item));
+      if ("counter" in item) leases.push(leaseOf(item));
     const nowMs = clock.monotonicMs();
     const before = this.#workers;
     this.#workers = new Map(
@@ -112,7 +114,7 @@ export class LeaseTable {
       this.#options.client.putItem({
         tableName: this.#options.tableName,
         item: itemOf(lease),
-        conditionExpression: `attribute_not_exists(${KEY})`,
+        conditionExpression: `attribute_not_exists(${LEASE_KEY})`,
       }),
     );
     return response && lease;
@@ -133,7 +135,7 @@ export class LeaseTable {
     await unlessRefused(
       this.#options.client.deleteItem({
         tableName: this.#options.tableName,
-        key: { [KEY]: name },
+        key: { [LEASE_KEY]: name },
         conditionExpression: "#counter = :counter",
         expressionAttributeNames: { "#counter": "counter" },
         expressionAttributeValues: { ":counter": counter },
@@ -170,12 +172,12 @@ async function unlessRefused<T>(write: Promise<T>): Promise<T | undefined> {
 }
 
 function itemOf({ name, owner, counter, checkpoint, parent }: Lease): ReturnedItem {
-  return { [KEY]: name, owner, counter, checkpoint, ...(parent !== "" && { parent }) };
+  return { [LEASE_KEY]: name, owner, counter, checkpoint, ...(parent !== "" && { parent }) };
 }
 
 function leaseOf(item: ReturnedItem): Lease {
   return {
-    name: item[KEY] as string,
+    name: item[LEASE_KEY] as string,
     owner: item["owner"] as string,
     counter: item["counter"] as number,
     checkpoint: item["checkpoint"] as string,

@@ -5,6 +5,7 @@ import { build, type BuildOptions, type OutputOptions, type Plugin } from "rolld
 import { isolatedDeclarationSync } from "rolldown/experimental";
 import { addons } from "./addons.js";
 import { buildConsole } from "./console.js";
+import { kafkaClient } from "./kafka-client.js";
 import { thirdParties } from "./notices.js";
 
 export interface BundleOptions {
@@ -46,7 +47,7 @@ export async function bundle({ root, directory, plugins = [] }: BundleOptions): 
     input: "node/main.ts",
     // grpc-js loads this only for channelz and ORCA, which Covey does not serve. It would bring a second protobufjs.
     external: ["@grpc/proto-loader"],
-    plugins: [...plugins, addons(root, directory)],
+    plugins: [...plugins, addons(root, directory), kafkaClient()],
     output: { ...OUTPUT, dir: join(directory, "chunks"), sourcemap: true, sourcemapExcludeSources: true },
   });
   const [{ output }, consoleModules] = await Promise.all([

@@ -103,6 +103,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
       "restores backups and every second of a table's past, after killed nodes and outages of the store",
     command: endToEnd("backup", "api/migrate"),
   },
+  kafka: {
+    summary: "kills a Kafka sink, nodes and the broker under writes and splits, and compares topic and table",
+    command: endToEnd("kafka"),
+  },
   handoff: {
     summary: "keeps a replica away for a minute under full load and times its recovery",
     command: endToEnd("faults/handoff.test.ts"),

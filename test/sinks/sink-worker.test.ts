@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { CoveyClient, StreamRecord } from "../../client/index.js";
 import { SystemClock } from "../../core/system.js";
-import type { Sink } from "../../sinks/sink.js";
+import type { AnySink, LeasedShard, ShardSink, Sink } from "../../sinks/sink.js";
 import { SinkWorker, type SinkWorkerOptions } from "../../sinks/sink-worker.js";
 import { Sightings, StreamCluster } from "../client/streams/stream-cluster.js";
 import { createTable } from "../support/tables.js";
@@ -27,7 +27,7 @@ describe("the worker that delivers a table's stream to an external system", () =
     },
     ...more,
   });
-  const start = async (made: Sink, options: Partial<SinkWorkerOptions> = {}) => {
+  const start = async (made: AnySink, options: Partial<SinkWorkerOptions> = {}) => {
     const worker = await SinkWorker.start({
       client,
       clock: new SystemClock(),
@@ -103,6 +103,29 @@ describe("the worker that delivers a table's stream to an external system", () =
     expect(seen.isComplete(5, 1)).toBe(true);
   }, 60_000);
 
+  it("passes a shard's state to its next owner, and keeps the earlier one from changing it", async () => {
+    const owners: LeasedShard[] = [];
+    const errors: unknown[] = [];
+    const made: ShardSink = {
+      views: ["NEW_IMAGE"],
+      deliverShard: (_, shard) => (owners.push(shard), Promise.resolve([])),
+    };
+    const count = (shard: LeasedShard) => shard.updateState<number>((n) => Promise.resolve((n ?? 0) + 1));
+    for (const n of [0, 1]) {
+      await cluster.write(1, n, n + 1);
+      const worker = await start(made, { onError: (error) => errors.push(error) });
+      await expect.poll(() => owners.length, LONG_WAIT).toBeGreaterThan(n);
+      await worker.stop();
+      if (n === 0) await count(owners[0]!);
+    }
+    const [earlier, later] = [owners[0]!, owners.at(-1)!];
+    // The later owner writes between the earlier one's read and its write.
+    await expect(earlier.updateState(() => count(later))).rejects.toThrow("conditional request failed");
+    await expect(count(earlier)).rejects.toThrow("another worker has taken over");
+    expect(await count(later)).toBe(3);
+    expect(errors).toEqual([]);
+  }, 60_000);
+
   it("retries a delivery that failed", async () => {
     await cluster.write(5, 0, 2);
     let failures = 3;
@@ -128,7 +151,7 @@ describe("the worker that delivers a table's stream to an external system", () =
   it("refuses to start if the table has no stream, or one with the wrong view type", async () => {
     await createTable(cluster.node, "Plain", "pk:S");
     await expect(start(sink(), { tableName: "Plain" })).rejects.toThrow(
-      "table Plain has no stream: enable one with UpdateTable",
+      'table Plain has no stream: enable one with "covey table update Plain --stream new-and-old-images"',
     );
     await expect(start(sink({ views: ["KEYS_ONLY", "OLD_IMAGE"] }))).rejects.toThrow(
       "the stream of table Things has NEW_IMAGE, not KEYS_ONLY or OLD_IMAGE",

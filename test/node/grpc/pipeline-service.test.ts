@@ -160,6 +160,7 @@ describe("the gRPC stream that multiplexes database calls", () => {
     expect(error(4)).toMatchObject({ code: "SerializationException", outcome: OUTCOME_NONE });
     expect(error(5)).toMatchObject({ code: "UnknownOperationException", outcome: OUTCOME_NONE });
     expect(error(6)).toMatchObject({ code: "ValidationException", outcome: OUTCOME_NONE });
+    expect(error(8).message).toContain("covey sink kafka");
     expect(replies.get(7)!.body!.length).toBeGreaterThan(0);
   });
 
