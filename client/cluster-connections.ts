@@ -8,6 +8,7 @@ import type { Clock } from "../core/clock.js";
 import { CoveyError, isAccessRefusal } from "../core/errors.js";
 import type { NodeId } from "../core/ids.js";
 import { shuffle, type Random } from "../core/random.js";
+import { ZonePreference } from "../core/zone-preference.js";
 import { covey } from "../proto/generated/covey.js";
 import { clusterService } from "../proto/services.js";
 import type { CredentialsSource } from "./call-signer.js";
@@ -18,6 +19,7 @@ import { Session } from "./session.js";
 export interface ClusterConnectionsOptions {
   /** Seed addresses ("host:port") of any nodes in the cluster. At least one is required. */
   readonly endpoints: readonly string[];
+  readonly zone?: string | undefined;
   readonly credentials: ChannelCredentials;
   /** If omitted, calls are not signed. */
   readonly signWith?: CredentialsSource | undefined;
@@ -42,6 +44,8 @@ const TOPOLOGY_TIMEOUT_MS = 1_000;
 export class ClusterConnections {
   readonly routes = new RouteTable();
   readonly session = new Session();
+  /** Undefined if the client has no zone. */
+  readonly zonePreference: ZonePreference | undefined;
   /** Fetches the topology. Concurrent callers share one fetch. Rejects with CoveyError if no node responds. */
   readonly refresh = singleFlight(() => this.#fetch());
   readonly #options: ClusterConnectionsOptions;
@@ -53,6 +57,9 @@ export class ClusterConnections {
 
   constructor(options: ClusterConnectionsOptions) {
     this.#options = options;
+    const { clock, zone } = options;
+    if (zone)
+      this.zonePreference = new ZonePreference(clock, (nodeId) => this.routes.zoneOf(nodeId) === zone);
   }
 
   get closed(): boolean {
@@ -108,11 +115,14 @@ export class ClusterConnections {
     return connection;
   }
 
-  /** Returns a connection to the least busy healthy node. Rejects with CoveyError. */
-  async anyConnection(): Promise<NodeConnection> {
+  /**
+   * Returns a connection to the least busy healthy node. A retry may go to any zone, because the nodes of the client's
+   * zone may keep refusing. Rejects with CoveyError.
+   */
+  async anyConnection(isRetry: boolean): Promise<NodeConnection> {
     if (this.routes.epoch === 0) await this.refresh();
     else this.refreshWhenOld();
-    const route = { partition: undefined, purpose: "replica" } as const;
+    const route = { purpose: "replica", zonePreference: isRetry ? undefined : this.zonePreference } as const;
     const chosen = this.#closed ? undefined : this.choose(route, new Set());
     if (chosen === undefined) throw new CoveyError("ServiceUnavailable", "there is no node to ask");
     return chosen.connection;
@@ -201,6 +211,7 @@ function topologyOf(message: covey.v1.Topology.$Properties): Topology {
     nodes: (message.nodes ?? []).map((node) => ({
       nodeId: node.nodeId ?? "",
       address: node.grpcAddress ?? "",
+      zone: node.zone ?? "",
       alive: node.grpcAddress !== "" && node.state !== NODE_STATE_DEAD && node.state !== NODE_STATE_LEFT,
     })),
     partitions: (message.partitions ?? []).map((partition, i) => ({

@@ -39,6 +39,11 @@ import { readTransaction, SqlTransaction, Transaction } from "./transactions/tra
 export interface CoveyClientOptions {
   /** Seed gRPC addresses ("host:port"). One is enough, but list several in case a node is down. */
   readonly endpoints: readonly string[];
+  /**
+   * The zone that this client runs in, as the nodes' setting `zone` names it. Requests that need no particular leader
+   * then go to that zone's nodes, unless those are down, slow or overloaded. By default, all zones are used alike.
+   */
+  readonly zone?: string | undefined;
   /** Pass `true` to use TLS with Node's default certificate authorities. Default: no encryption. */
   readonly tls?: boolean | TlsOptions | undefined;
   /** Timeout for a request, including all retries. Default 10,000. */
@@ -95,6 +100,7 @@ export class CoveyClient {
     this.#requestTimeoutMs = options.requestTimeoutMs ?? 10_000;
     this.#cluster = new ClusterConnections({
       endpoints: options.endpoints,
+      zone: options.zone,
       credentials: channelCredentialsOf(options.tls),
       clock,
       random,

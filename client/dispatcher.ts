@@ -112,10 +112,12 @@ export class Dispatcher {
     const partition = token === undefined ? undefined : cluster.routes.partitionOf(token);
     const partitionCount = cluster.session.partitionCount(cluster.routes.partitionCount);
     if (partitionCount === 0) cluster.refreshSoon();
-    const node = cluster.choose({ partition, purpose }, avoid);
+    const { zonePreference } = cluster;
+    const node = cluster.choose({ partition, purpose, zonePreference }, avoid);
     if (!node) throw new CoveyError("ServiceUnavailable", "the topology contains no nodes");
+    const end = node.nodeId === undefined ? undefined : zonePreference?.begin(node.nodeId);
     try {
-      return await node.connection.call({
+      const response = await node.connection.call({
         operation,
         body,
         operationId,
@@ -125,7 +127,10 @@ export class Dispatcher {
         written: purpose === "replica" ? cluster.session.writtenTo(partition) : [],
         partitionCount,
       });
+      end?.();
+      return response;
     } catch (error) {
+      end?.(error instanceof CoveyError ? error.code : undefined);
       if (error instanceof CoveyError && isNodeFailure(error)) {
         if (node.nodeId !== undefined) avoid.add(node.nodeId);
         cluster.refreshSoon();

@@ -55,6 +55,7 @@ const TRAITS: Readonly<Record<string, Traits>> = {
   DescribeLimits: { effect: "read" },
   DescribeExport: { effect: "read" },
   ListExports: { effect: "read" },
+  DescribeBulkOperation: { effect: "read" },
   DescribeImport: { effect: "read" },
   ListImports: { effect: "read" },
   ListTables: { effect: "read" },

@@ -5,6 +5,7 @@
  */
 import { PartitionMap } from "../core/partition-map.js";
 import type { Epoch, NodeId, PartitionId } from "../core/ids.js";
+import type { ZonePreference } from "../core/zone-preference.js";
 
 export interface Topology {
   readonly clusterId: string;
@@ -18,6 +19,7 @@ export interface TopologyNode {
   readonly nodeId: NodeId;
   /** "host:port". */
   readonly address: string;
+  readonly zone?: string;
   readonly alive: boolean;
 }
 
@@ -35,6 +37,8 @@ export interface TopologyPartition {
 export interface Route {
   readonly partition?: PartitionId | undefined;
   readonly purpose: "leader" | "replica";
+  /** Applies wherever several nodes would do. */
+  readonly zonePreference?: ZonePreference | undefined;
 }
 
 /** Returns the number of calls in flight to a node, or `undefined` if it is currently unreachable. */
@@ -94,6 +98,10 @@ export class RouteTable {
     return this.#nodes.get(nodeId)?.address;
   }
 
+  zoneOf(nodeId: NodeId): string | undefined {
+    return this.#nodes.get(nodeId)?.zone;
+  }
+
   /** Returns `undefined` until a topology is known. */
   partitionOf(token: number): PartitionId | undefined {
     return this.#ranges && this.#topology!.partitions[this.#ranges.of(token)]!.number;
@@ -109,7 +117,7 @@ export class RouteTable {
     const all = this.nodes.map(({ nodeId }) => nodeId);
     const chosen =
       this.#chooseReplica(route, load, usable) ??
-      this.#leastLoaded(all.filter(usable), load) ??
+      this.#leastLoaded(route, all.filter(usable), load) ??
       // No node looks healthy, but our information may be stale, so try each in turn instead of giving up.
       this.#rotate(all.filter((nodeId) => !avoid.has(nodeId))) ??
       this.#rotate(all);
@@ -119,12 +127,13 @@ export class RouteTable {
   #chooseReplica(route: Route, load: Load, usable: (nodeId: NodeId) => boolean): NodeId | undefined {
     if (route.partition === undefined) return undefined;
     const { replicas = [], leader } = this.#partitions.get(route.partition) ?? {};
-    if (route.purpose === "replica") return this.#leastLoaded(replicas.filter(usable), load);
+    if (route.purpose === "replica") return this.#leastLoaded(route, replicas.filter(usable), load);
     if (leader !== undefined && usable(leader)) return leader;
     return replicas.find(usable);
   }
 
-  #leastLoaded(nodeIds: readonly NodeId[], load: Load): NodeId | undefined {
+  #leastLoaded(route: Route, candidates: readonly NodeId[], load: Load): NodeId | undefined {
+    const nodeIds = route.zonePreference?.narrow(candidates) ?? candidates;
     if (nodeIds.length === 0) return undefined;
     let chosen: NodeId | undefined;
     let least = Infinity;

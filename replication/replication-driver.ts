@@ -4,6 +4,7 @@
  * turns, and client-requests.ts and forwarding.ts for requests.
  */
 import { PartitionMap } from "../core/partition-map.js";
+import { ZonePreference } from "../core/zone-preference.js";
 import { AgreedTime } from "./agreed-time.js";
 import {
   bootIdOf,
@@ -68,6 +69,8 @@ export interface ReplicationOptions extends NodeParts, OpenReplicasOptions {
   readonly diskStalled?: () => boolean;
   /** Whether a peer is about to stop, in which case no ballots are handed to it. Defaults to false for all peers. */
   readonly isLeaving?: (nodeId: NodeId) => boolean;
+  /** Whether a peer is in this node's zone. Defaults to false for all peers. */
+  readonly isInZone?: (nodeId: NodeId) => boolean;
   /** Must not be ahead of the configurations. Defaults to false for all peers. */
   readonly isFenced?: NodeContext["isFenced"];
   /** Called when a peer's message has a different configuration epoch from ours for this partition. */
@@ -171,6 +174,7 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
       replicaOf,
       forwarding: this.#forwarding,
       quorumReads: this.#quorumReads,
+      zonePreference: new ZonePreference(clock, (nodeId) => options.isInZone?.(nodeId) === true),
     });
     this.#digests = new Digests({
       clock,

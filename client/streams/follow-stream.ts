@@ -32,7 +32,7 @@ export async function* followStream(
   let retries = 0;
   while (!isStopped()) {
     try {
-      const connection = await cluster.anyConnection();
+      const connection = await cluster.anyConnection(retries > 0);
       const request = {
         streamArn: input.streamArn,
         positions: [...positions].map(([shardId, position]) => ({ shardId, position })),

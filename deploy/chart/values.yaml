@@ -70,6 +70,8 @@ service:
   # Address ranges that a load balancer lets in; all if empty.
   # @schema { items: { type: string } }
   loadBalancerSourceRanges: []
+  # Connect clients to pods in their own zone while one is ready there. Needs Kubernetes 1.31.
+  preferSameZone: false
 
 backups:
   # The bucket for backups. Create it yourself in S3. Several clusters can share it.
@@ -121,8 +123,8 @@ autoscaling:
   # @schema { $ref: "#/definitions/duration" }
   downAfter: 15m
 
-# Sinks by name, each a Deployment of `covey sink` (docs/sinks.md). Each needs `kind` (`webhook`, `search` or `files`),
-# `target` (a URL, or `s3://bucket/prefix`), `table`, and `existingSecret`, whose keys become environment variables:
+# Sinks by name, each a Deployment of `covey sink` (docs/sinks.md). Each needs `kind` (`webhook`, `search`, `files` or `kafka`),
+# `target` (a URL, `s3://bucket/prefix`, or brokers), `table`, and `existingSecret`, whose keys become environment variables:
 # at least `COVEY_ACCESS_KEY_ID` and `COVEY_SECRET_ACCESS_KEY`. It may have `args`, `replicas`, `resources`,
 # `serviceAccountName`, and `existingClaim`, which is mounted at `/files`.
 # @schema { propertyNames: { pattern: "^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$" }, additionalProperties: { $ref: "#/definitions/sink" } }

@@ -34,7 +34,7 @@ import { SystemGroupFollower } from "../../replication/system-group/follower.js"
 import { SystemMachine } from "../../replication/system-group/system-machine.js";
 import type { Transport } from "../../replication/transport.js";
 import { votersOf } from "../../ring/configuration.js";
-import { fencedNodes, lastRecoveryOf, partitionsOf, type Topology } from "../../ring/topology.js";
+import { fencedNodes, lastRecoveryOf, memberOf, partitionsOf, type Topology } from "../../ring/topology.js";
 import type { CachedStore } from "../../storage/cache/cached-store.js";
 import { MajorityWatch } from "./majority-watch.js";
 import type { RuntimeContext } from "./platform.js";
@@ -478,6 +478,7 @@ export class ClusterServices {
       neighbors: this.#options.neighbors,
       ring: this.members,
       isLeaving: (nodeId) => this.members.isLeaving(nodeId),
+      isInZone: (nodeId) => memberOf(this.topology.topology, nodeId)?.zone === config.zone,
       isFenced: (nodeId) => fencedNodes(this.topology.topology).has(nodeId),
       onFailure: fail,
       onCommandBug: (partition, err) => logger.error({ partition, err }, "unhandled error in command"),

@@ -10,11 +10,13 @@ import {
   throttled,
   unknownOutcome,
   type CoveyError,
+  type ErrorCode,
 } from "../../core/errors.js";
 import type { LogIndex, NodeId, PartitionId } from "../../core/ids.js";
 import type { PartitionMap } from "../../core/partition-map.js";
 import { nextBetween } from "../../core/random.js";
 import { reached } from "../../core/reached.js";
+import type { ZonePreference } from "../../core/zone-preference.js";
 import { majorityOf, votersOf, type Configuration } from "../../ring/configuration.js";
 import type { NodeContext, NodeParts } from "../context/node-context.js";
 import type { CachedView } from "../machine.js";
@@ -37,6 +39,7 @@ export interface ClientRequestsOptions
   readonly replicaOf: (partition: PartitionId) => PartitionReplica | undefined;
   readonly forwarding: Forwarding;
   readonly quorumReads: QuorumReads;
+  readonly zonePreference: ZonePreference;
 }
 
 export class ClientRequests {
@@ -167,6 +170,11 @@ export class ClientRequests {
   }
 }
 
+function errorCodeOf(result: AttemptResult): ErrorCode | undefined {
+  if (result.kind === "elsewhere") return "ServiceUnavailable";
+  return result.kind === "refused" ? result.error.code : undefined;
+}
+
 class ClientRequest implements WatchedRead {
   readonly #node: ClientRequests;
   readonly #resolve: (result: Uint8Array) => void;
@@ -211,7 +219,7 @@ class ClientRequest implements WatchedRead {
     // Fail if the node has stopped, because it would never process the reply.
     if (this.#node.isStopped) return this.#fail(this.#unavailable());
     // Fail if the deadline has passed or the machine was suspended while the request waited (R11).
-    const { arrivals, clock, forwarding } = this.#node.options;
+    const { self, arrivals, clock, forwarding, zonePreference } = this.#node.options;
     if (arrivals.suspensions !== this.#suspensions || this.request.deadlineMs <= clock.monotonicMs())
       return this.#fail(expired());
     if (this.#isMoved) return this.#awaitMap();
@@ -220,7 +228,12 @@ class ClientRequest implements WatchedRead {
     this.#hinted = this.#hint !== undefined;
     this.#hint = undefined;
     if (target === undefined) return this.#later();
-    forwarding.tryAt(target, this.request, (result) => this.#ended(target, result));
+    const isTimed = target !== self && this.request.consistency === "eventual";
+    const end = isTimed ? zonePreference.begin(target) : undefined;
+    forwarding.tryAt(target, this.request, (result) => {
+      end?.(errorCodeOf(result));
+      this.#ended(target, result);
+    });
   }
 
   complete(result: Uint8Array): void {

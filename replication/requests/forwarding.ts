@@ -221,7 +221,7 @@ function resultOf({ error, result, index, leader, isMoved }: ForwardReply): Atte
 
 /** Converts an attempt's result to a reply message. The inverse of `resultOf`. */
 export function replyOf(
-  { requestId, partition }: Forward,
+  { requestId, partition }: Pick<Forward, "requestId" | "partition">,
   attempt: AttemptResult,
   leader: NodeId = "",
 ): ForwardReply {

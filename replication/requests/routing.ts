@@ -4,6 +4,7 @@
  */
 import type { NodeId } from "../../core/ids.js";
 import { nextInteger, type Random } from "../../core/random.js";
+import type { ZonePreference } from "../../core/zone-preference.js";
 import { isVoter } from "../consensus/quorum.js";
 import { votersOf, type Configuration } from "../../ring/configuration.js";
 import type { Transport } from "../transport.js";
@@ -11,6 +12,7 @@ import type { Transport } from "../transport.js";
 export interface RoutingView {
   readonly self: NodeId;
   readonly transport: Pick<Transport, "isLinked">;
+  readonly zonePreference: Pick<ZonePreference, "narrow">;
 }
 
 /**
@@ -27,15 +29,19 @@ export function leaderOf(
   return votersOf(configuration).find((nodeId) => nodeId === self || transport.isLinked(nodeId));
 }
 
-/** Returns the target for an eventual read: this node if it is a voter, otherwise a random reachable voter. */
+/**
+ * Returns the target for an eventual read: this node if it is a voter, otherwise a random reachable voter, preferably
+ * in this zone.
+ */
 export function anyReplicaOf(
   configuration: Configuration,
-  { self, transport }: RoutingView,
+  { self, transport, zonePreference }: RoutingView,
   random: Random,
   avoid: ReadonlySet<NodeId>,
 ): NodeId | undefined {
   const replicas = votersOf(configuration);
   if (replicas.includes(self) && !avoid.has(self)) return self;
-  const there = replicas.filter((nodeId) => !avoid.has(nodeId) && transport.isLinked(nodeId));
+  const reachable = replicas.filter((nodeId) => !avoid.has(nodeId) && transport.isLinked(nodeId));
+  const there = zonePreference.narrow(reachable);
   return there.length === 0 ? undefined : there[nextInteger(random, there.length)];
 }

@@ -10,6 +10,7 @@ import {
 } from "../../client/index.js";
 import { encodeKeyValue } from "../../core/items/key-encoding.js";
 import { PartitionMap } from "../../core/partition-map.js";
+import { SystemClock } from "../../core/system.js";
 import { tokenOf } from "../../core/token.js";
 import type { Execution } from "../node/grpc/fake-database.js";
 import { nodeView, startFixture, type Fixture } from "../node/grpc/grpc-fixture.js";
@@ -62,6 +63,7 @@ describe("CoveyClient", () => {
       epoch,
       nodes: nodes.map(({ cluster, address }, i) => ({
         ...nodeView(cluster.nodeId, address),
+        zone: `zone-${i}`,
         state: dead.includes(i) ? ("dead" as const) : ("alive" as const),
       })),
       partitions: Array.from({ length: PARTITIONS }, (_, partition) => ({
@@ -124,6 +126,72 @@ describe("CoveyClient", () => {
     for (const { database } of nodes) database.executions.length = 0;
     for (let i = 0; i < 6; i++) await client.getItem({ tableName: "chat", key });
     expect(executions("GetItem").map((e) => e.length)).toEqual([2, 2, 2]);
+  });
+
+  describe("with a zone", () => {
+    const get = { tableName: "chat", key: { chat_id: "x", message_id: 1 } };
+    /** Its timers run, but no request seems slow, however busy the machine is. */
+    const clock = Object.assign(new SystemClock(), { monotonicMs: () => 0 });
+
+    /** Sends 30 requests, and returns how many each zone received. */
+    async function spread(operation: string, send: () => Promise<unknown>): Promise<number[]> {
+      for (const { database } of nodes) database.executions.length = 0;
+      for (let i = 0; i < 30; i++) await send();
+      return executions(operation).map(({ length }) => length);
+    }
+
+    it.each([
+      [undefined, [10, 10, 10]],
+      ["unknown", [10, 10, 10]],
+      ["zone-1", [0, 30, 0]],
+    ])("spreads eventual reads from the zone %s as %j", async (zone, counts) => {
+      const client = connect({ zone, clock });
+      expect(await spread("GetItem", () => client.getItem(get))).toEqual(counts);
+      expect(await spread("Scan", () => client.scan({ tableName: "chat" }))).toEqual(counts);
+    });
+
+    it("still sends writes and strong reads to the leader", async () => {
+      tell(2, () => 2);
+      const client = connect({ zone: "zone-1", clock });
+      expect(await spread("PutItem", () => client.putItem(chat("x")))).toEqual([0, 0, 30]);
+      expect(await spread("GetItem", () => client.getItem({ ...get, consistentRead: true }))).toEqual([
+        0, 0, 30,
+      ]);
+    });
+
+    it("follows a stream at its own node, and in another zone if that node keeps refusing", async () => {
+      const asked: number[] = [];
+      respondToAll((_, node) => {
+        asked.push(node);
+        throw new CoveyError(node === 1 ? "ThrottlingException" : "ResourceNotFoundException", "refused");
+      });
+      const streamArn = "arn:aws:dynamodb:local:000000000000:table/chat/stream/2026-01-01T00:00:00.000";
+      const pages = connect({ zone: "zone-1", clock }).followStream({ streamArn });
+      await expect(pages.next()).rejects.toMatchObject({ code: "ResourceNotFoundException" });
+      expect(asked[0]).toBe(1);
+    });
+
+    it("uses the other zones if its own node is dead", async () => {
+      tell(2, () => 0, [1]);
+      const client = connect({ zone: "zone-1", clock });
+      expect(await spread("GetItem", () => client.getItem(get))).toEqual([15, 0, 15]);
+    });
+
+    it.each([
+      ["ThrottlingException", [10, 10, 10]],
+      ["ServiceUnavailable", [10, 10, 10]],
+      ["ValidationException", [0, 30, 0]],
+    ] as const)("after one %s from its own node, spreads reads as %j", async (code, counts) => {
+      const client = connect({
+        zone: "zone-1",
+        clock,
+        retryPolicy: { attemptsMax: 1, delayMsMin: 1, delayMsMax: 1 },
+      });
+      respondToAll(() => Promise.reject(new CoveyError(code, "refused")));
+      await expect(client.getItem(get)).rejects.toMatchObject({ code });
+      respondToAll(() => ({}));
+      expect(await spread("GetItem", () => client.getItem(get))).toEqual(counts);
+    });
   });
 
   it("reads its own write even if a split has just moved the key to a new partition (L18)", async () => {

@@ -15,6 +15,7 @@ service:
   hosts: [db.example, 192.0.2.1]
   annotations: { example/internal: "true" }
   loadBalancerSourceRanges: [192.0.2.0/24]
+  preferSameZone: true
 backups:
   bucket: mine
   s3: { endpoint: "http://minio.storage:9000", region: eu-west-1, existingSecret: s3-key }
@@ -23,6 +24,7 @@ autoscaling: { enabled: true }
 sinks:
   hook:
     { kind: webhook, target: "https://app.example/changes", table: orders, existingSecret: key, replicas: 2 }
+  feed: { kind: kafka, target: "a:9092,b:9092", table: orders, existingSecret: key, args: [--topic, orders] }
   archive:
     kind: files
     target: /files/orders

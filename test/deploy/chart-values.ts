@@ -21,7 +21,7 @@ const DEFINITIONS = {
   resources: closed({ requests: { type: "object" }, limits: { type: "object" } }),
   sink: {
     ...closed({
-      kind: { enum: ["webhook", "search", "files"] },
+      kind: { enum: ["webhook", "search", "files", "kafka"] },
       target: TEXT,
       table: TEXT,
       existingSecret: TEXT,

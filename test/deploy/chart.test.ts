@@ -67,6 +67,12 @@ describe("the Helm chart", needs("helm"), () => {
     full = render({ name: "shop", namespace: "data", values: ALL_OPTIONS });
   });
 
+  it("keeps clients in their zone only if asked to", () => {
+    const values = { service: { preferSameZone: true } };
+    expect(everywhere(render({ values }), "trafficDistribution")).toEqual(["PreferClose"]);
+    expect(everywhere(render(), "trafficDistribution")).toEqual([]);
+  });
+
   it("renders objects that pass Kubernetes schema validation, while deliberately broken ones fail it", async () => {
     const [service] = ofKind(standard, "Service");
     const wrong = [{ ports: [{ port: "x" }] }, { selectorr: {} }].map((spec) => ({ ...service!, spec }));
@@ -109,7 +115,7 @@ describe("the Helm chart", needs("helm"), () => {
   });
 
   it("keeps pods to the restricted security standard", () => {
-    expect(workloadsOf(full)).toHaveLength(5);
+    expect(workloadsOf(full)).toHaveLength(6);
     for (const workload of workloadsOf(full)) {
       const { securityContext, containers, initContainers = [] } = workload.spec.template.spec!;
       expect(securityContext).toMatchObject({

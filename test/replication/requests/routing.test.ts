@@ -7,6 +7,7 @@ const configuration: Configuration = { epoch: 1, voters: [["a", "b", "c"]], lear
 const view = (self: string, ...reachable: string[]): RoutingView => ({
   self,
   transport: { isLinked: (nodeId) => reachable.includes(nodeId) },
+  zonePreference: { narrow: (candidates) => candidates },
 });
 
 describe("routing a write or a strong read", () => {
