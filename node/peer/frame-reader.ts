@@ -8,6 +8,7 @@ import { GOODBYE_REASONS, type Goodbye, type Hello } from "./hello.js";
 import { DELIMITED, fieldKey, FRAME, VARINT } from "./peer-fields.js";
 import { RECORDS_MAX } from "./peer-limits.js";
 import { RecordReader } from "./record-reader.js";
+import type { BallotOwners } from "./record-schemas.js";
 import type { StringCache } from "./string-cache.js";
 import { WireError, WireReader } from "./wire-reader.js";
 
@@ -33,16 +34,20 @@ export interface FrameRefusal {
 /** Generous upper bound on the size of a hello or goodbye. */
 const SIGNAL_BYTES_MAX = 16 * 1024;
 
-export function readFrame(bytes: Uint8Array, strings: StringCache): Frame | FrameRefusal {
+export function readFrame(
+  bytes: Uint8Array,
+  strings: StringCache,
+  owners: BallotOwners = [],
+): Frame | FrameRefusal {
   try {
-    return readFields(new WireReader(bytes, strings));
+    return readFields(new WireReader(bytes, strings), owners);
   } catch (error) {
     if (error instanceof WireError) return { kind: "refused", why: error.message };
     throw error;
   }
 }
 
-function readFields(from: WireReader): Frame {
+function readFields(from: WireReader, owners: BallotOwners): Frame {
   let hello: Hello | undefined;
   let goodbye: Goodbye | undefined;
   let ping = 0;
@@ -50,7 +55,7 @@ function readFields(from: WireReader): Frame {
   let bulkWanted = false;
   const messages: PeerMessage[] = [];
   const unknown: number[] = [];
-  const records = new RecordReader(from);
+  const records = new RecordReader(from, owners);
   while (from.more) {
     const key = from.key();
     switch (key) {

@@ -9,6 +9,7 @@ import type { PeerMessage } from "../../replication/messages.js";
 import { GOODBYE_REASONS, type Goodbye, type Hello } from "./hello.js";
 import { FRAME } from "./peer-fields.js";
 import { TEXT_LENGTH_MAX } from "./peer-limits.js";
+import type { BallotOwners } from "./record-schemas.js";
 import { RecordWriter } from "./record-writer.js";
 
 /** Initial buffer size, which fits a frame of 32 typical writes. A buffer that has grown shrinks back to this size. */
@@ -29,7 +30,8 @@ export class FrameWriter {
   }
 
   /** Appends a message and returns its encoded size. Throws RangeError if the wire format cannot represent it. */
-  message(message: PeerMessage): number {
+  message(message: PeerMessage, owners: BallotOwners = []): number {
+    this.#fields.owners = owners;
     const before = this.#out.length;
     try {
       this.#fields.record(message);

@@ -57,7 +57,8 @@ export class Lane implements StreamOwner {
   #failures = 0;
   #cancelRetry: (() => void) | undefined;
   #released = false;
-  /** The certificate in our last hello. */
+  /** The cluster version and the certificate in our last hello. */
+  #announcedVersion = 0;
   #announced: IssuedCertificate | undefined;
 
   constructor(kind: StreamKind, context: PeerContext, owner: LaneOwner) {
@@ -162,13 +163,14 @@ export class Lane implements StreamOwner {
     this.#stream?.wantBulk();
   }
 
-  /** Sends another hello, to announce a new cluster id or certificate. */
+  /** Sends another hello, to announce a new cluster id, cluster version or certificate. */
   greetAgain(): void {
     if (this.isOpen) this.#stream!.sendHello(this.#hello(this.#attempts));
   }
 
   heartbeat(): void {
-    if (this.#announced !== this.#context.certificates?.current) this.greetAgain();
+    const isUpgraded = this.#announcedVersion !== this.#context.identity().versions.min;
+    if (isUpgraded || this.#announced !== this.#context.certificates?.current) this.greetAgain();
     this.#stream?.heartbeat();
     this.#request?.heartbeat();
   }
@@ -253,6 +255,7 @@ export class Lane implements StreamOwner {
 
   #hello(attempt: number): Hello {
     const { nodeId, storeId, clusterId, versions } = this.#context.identity();
+    this.#announcedVersion = versions.min;
     this.#announced = this.#context.certificates?.current;
     const hello = {
       protocolVersion: PROTOCOL_VERSION,

@@ -7,6 +7,7 @@ import type { PeerMessage } from "../../replication/messages.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import { FrameWriter } from "./frame-writer.js";
 import { RECORDS_MAX, type PeerLimits } from "./peer-limits.js";
+import type { BallotOwners } from "./record-schemas.js";
 
 /**
  * `full` means that the queue is at its limit. `unfit` means that the message cannot fit in any frame, which is a bug
@@ -48,10 +49,10 @@ export class Outbox {
     return this.#closedMessages + this.#filling.messages;
   }
 
-  offer(message: PeerMessage): Offer {
+  offer(message: PeerMessage, owners?: BallotOwners): Offer {
     let bytes: number;
     try {
-      bytes = this.#filling.message(message);
+      bytes = this.#filling.message(message, owners);
     } catch (error) {
       if (error instanceof RangeError) return "unfit";
       throw error;

@@ -11,6 +11,8 @@
  */
 import type { NodeCertificates } from "../../access/tls/node-certificates.js";
 import type { Clock } from "../../core/clock.js";
+import { bootIdOf } from "../../core/ids.js";
+import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import { PeerIdentity } from "../tls/peer-tls.js";
@@ -20,6 +22,7 @@ import { FrameWriter } from "./frame-writer.js";
 import type { Goodbye, GoodbyeReason, Hello } from "./hello.js";
 import { Outbox, type Offer } from "./outbox.js";
 import type { PeerLimits } from "./peer-limits.js";
+import type { BallotOwners } from "./record-schemas.js";
 import { StringCache } from "./string-cache.js";
 
 /**
@@ -95,7 +98,10 @@ export class PeerStream {
   #counters = newCounters();
 
   #state: "greeting" | "open" | "closed" = "greeting";
+  #own: Hello | undefined;
   #peer: Hello | undefined;
+  #sentOwners: BallotOwners = [];
+  #receivedOwners: BallotOwners = [];
   #flushScheduled = false;
   #backlogged = false;
   #silentHeartbeats = 0;
@@ -168,6 +174,8 @@ export class PeerStream {
     const frame = new FrameWriter();
     frame.hello(hello);
     this.#call.write(frame.take());
+    this.#own = hello;
+    this.#findOwners();
   }
 
   /** Opens the stream once both hellos are accepted, and flushes queued messages. */
@@ -180,7 +188,7 @@ export class PeerStream {
 
   /** Queues a message. During the handshake, it is held until the stream opens. */
   send(message: PeerMessage): Offer {
-    const offer = this.#outbox.offer(message);
+    const offer = this.#outbox.offer(message, this.#sentOwners);
     if (offer === "taken") {
       this.#counters.messagesSent++;
       this.#scheduleFlush();
@@ -262,7 +270,7 @@ export class PeerStream {
     const counters = this.#counters;
     counters.framesReceived++;
     counters.bytesReceived += bytes.length;
-    const frame = readFrame(bytes, this.#strings);
+    const frame = readFrame(bytes, this.#strings, this.#receivedOwners);
     if (frame.kind === "refused") {
       this.close("protocolError", frame.why);
       return;
@@ -303,10 +311,21 @@ export class PeerStream {
 
   #greeted(hello: Hello): void {
     this.#peer = hello;
+    this.#findOwners();
     if (hello.certificate.length > 0 && this.#identity?.offer(hello.certificate) === false)
       this.close("certificate", "the certificate in the hello is not for the key of the connection");
     this.checkCertificate();
     if (!this.#isOver()) this.#owner.onHello(this, hello);
+  }
+
+  #findOwners(): void {
+    const hellos = [this.#own, this.#peer].filter((hello): hello is Hello =>
+      /^[\da-f]{8}/.test(hello?.startId ?? ""),
+    );
+    if (hellos.length < 2) return;
+    const owners = hellos.map(({ nodeId, startId }) => ({ nodeId, boot: bootIdOf(startId) }));
+    this.#receivedOwners = owners.toReversed();
+    if (hellos.every((hello) => hello.clusterVersionMin >= CLUSTER_VERSION_0_2)) this.#sentOwners = owners;
   }
 
   #isOver(): boolean {

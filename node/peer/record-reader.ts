@@ -8,7 +8,13 @@ import type { Ballot } from "../../core/ballot.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import { DELIMITED, fieldKey, FIXED32, VARINT } from "./peer-fields.js";
 import { ELEMENTS_MAX, ID_BYTES_MAX, TEXT_BYTES_MAX } from "./peer-limits.js";
-import { ballotSchema, RECORDS, type FieldIo, type RecordSchema, type Schema } from "./record-schemas.js";
+import {
+  RECORDS,
+  type BallotOwners,
+  type FieldIo,
+  type RecordSchema,
+  type Schema,
+} from "./record-schemas.js";
 import { NO_BYTES, WireError, type WireReader } from "./wire-reader.js";
 
 const SCHEMAS: (Schema<PeerMessage> | undefined)[] = [];
@@ -20,10 +26,12 @@ const NOTHING: object = Object.freeze({});
 
 export class RecordReader implements FieldIo {
   readonly #from: WireReader;
+  readonly #owners: BallotOwners;
   /** The default for an omitted ballot field. */
   #ballot: Ballot | undefined;
 
-  constructor(from: WireReader) {
+  constructor(from: WireReader, owners: BallotOwners) {
+    this.#owners = owners;
     this.#from = from;
   }
 
@@ -94,14 +102,14 @@ export class RecordReader implements FieldIo {
   }
 
   ballot(field: number): Ballot {
-    const ballot = this.optional(field, ballotSchema) ?? this.#ballot;
+    const ballot = this.#optionalBallot(field) ?? this.#ballot;
     if (ballot === undefined) throw new WireError("a message without its ballot");
     this.#ballot ??= ballot;
     return ballot;
   }
 
   entryBallot(field: number): Ballot {
-    const ballot = this.optional(field, ballotSchema) ?? this.#ballot;
+    const ballot = this.#optionalBallot(field) ?? this.#ballot;
     if (ballot === undefined) throw new WireError("an entry without a ballot");
     this.#ballot = ballot;
     return ballot;
@@ -120,6 +128,20 @@ export class RecordReader implements FieldIo {
       elements.push(this.#message(schema, key));
     }
     return elements;
+  }
+
+  #optionalBallot(field: number): Ballot | undefined {
+    const from = this.#from;
+    const key = fieldKey(field, DELIMITED);
+    if (!from.next(key)) return undefined;
+    const outerEnd = from.enter();
+    const ballot = { round: this.unsigned(1), nodeId: this.id(2), boot: this.unsigned(3) };
+    const number = this.unsigned(4);
+    from.finish(outerEnd, key);
+    if (number === 0) return ballot;
+    const owner = this.#owners[number - 1];
+    if (owner === undefined) throw new WireError(`a ballot with the unknown owner ${number}`);
+    return { round: ballot.round, nodeId: owner.nodeId, boot: owner.boot };
   }
 
   #message<T>(schema: Schema<T>, key: number): T {

@@ -72,11 +72,8 @@ const OUTCOMES = ["none", "unknown"] as const;
 
 type Failure = NonNullable<ForwardReply["error"]>;
 
-export const ballotSchema: Schema<Ballot> = (io, ballot) => ({
-  round: io.unsigned(1, ballot.round),
-  nodeId: io.id(2, ballot.nodeId),
-  boot: io.unsigned(3, ballot.boot),
-});
+/** The sender and the receiver of a stream's frames. Nearly every ballot belongs to one of them, and then names it by position. */
+export type BallotOwners = readonly Omit<Ballot, "round">[];
 
 const entry: Schema<LogEntry> = (io, entry) => ({
   index: io.unsigned(1, entry.index),

@@ -13,10 +13,17 @@ import type { ByteWriter } from "../../core/byte-writer.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import { DELIMITED, fieldKey, FIXED32, FRAME, VARINT } from "./peer-fields.js";
 import { ELEMENTS_MAX, TEXT_LENGTH_MAX } from "./peer-limits.js";
-import { RECORDS, type FieldIo, type RecordSchema, type Schema } from "./record-schemas.js";
+import {
+  RECORDS,
+  type BallotOwners,
+  type FieldIo,
+  type RecordSchema,
+  type Schema,
+} from "./record-schemas.js";
 
 /** Writes records to `out`. Fields with a default value (0, false or "") are omitted, as proto3 requires. */
 export class RecordWriter implements FieldIo {
+  owners: BallotOwners = [];
   readonly #out: ByteWriter;
   /** The default for an omitted ballot field. */
   #ballot: Ballot | undefined;
@@ -139,15 +146,17 @@ export class RecordWriter implements FieldIo {
     this.#out.end(mark, 1);
   }
 
-  /**
-   * Hand-written equivalent of `ballotSchema`. Nearly every message has a ballot, and this makes encoding an Accepted
-   * message 10% cheaper.
-   */
   #writeBallot(field: number, ballot: Ballot): Ballot {
     const mark = this.#begin(field);
     this.unsigned(1, ballot.round);
-    this.id(2, ballot.nodeId);
-    this.unsigned(3, ballot.boot);
+    const owner = this.owners.findIndex(
+      ({ nodeId, boot }) => boot === ballot.boot && nodeId === ballot.nodeId,
+    );
+    if (owner >= 0) this.unsigned(4, owner + 1);
+    else {
+      this.id(2, ballot.nodeId);
+      this.unsigned(3, ballot.boot);
+    }
     this.#end(mark);
     return ballot;
   }

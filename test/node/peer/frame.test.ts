@@ -7,13 +7,7 @@ import { FrameWriter } from "../../../node/peer/frame-writer.js";
 import { GOODBYE_REASONS, type Hello } from "../../../node/peer/hello.js";
 import * as fields from "../../../node/peer/peer-fields.js";
 import { ELEMENTS_MAX } from "../../../node/peer/peer-limits.js";
-import {
-  ballotSchema,
-  RECORDS,
-  type FieldIo,
-  type RecordSchema,
-  type Schema,
-} from "../../../node/peer/record-schemas.js";
+import { RECORDS, type FieldIo, type RecordSchema, type Schema } from "../../../node/peer/record-schemas.js";
 import { StringCache } from "../../../node/peer/string-cache.js";
 import type { Accept, ControlMessage, PeerMessage } from "../../../replication/messages.js";
 import { anyMessage, messagesByKind } from "./messages.js";
@@ -266,7 +260,6 @@ function fieldsOf(
   const nested = new Map<number, Schema<object>>();
   const io = new Proxy({} as FieldIo, {
     get: (_io, type) => (number: number, inner: Schema<object>) => {
-      if (type === "ballot" || type === "entryBallot") nested.set(number, ballotSchema as Schema<object>);
       if (type === "list" || type === "optional") nested.set(number, inner);
       return number;
     },
@@ -287,3 +280,31 @@ function numbersOf(type: string): Record<string, number> {
 function camelCase(name: string): string {
   return name.toLowerCase().replace(/_(.)/g, (_match, letter: string) => letter.toUpperCase());
 }
+
+it("a ballot of the stream's sender or receiver names its owner by position, which the reader must know", () => {
+  const owners = [
+    { nodeId: "sender", boot: 1 },
+    { nodeId: "receiver", boot: 2 },
+  ];
+  const ballots = [...owners, { nodeId: "sender", boot: 2 }].map((owner) => ({ round: 7, ...owner }));
+  const messages = ballots.map((ballot): PeerMessage => ({
+    kind: "takeOver",
+    partition: 1,
+    epoch: 1,
+    ballot,
+  }));
+  const frame = new FrameWriter();
+  for (const message of messages) frame.message(message, owners);
+  const bytes = frame.take();
+  const { records } = FrameType.toObject(FrameType.decode(bytes), { longs: Number });
+  expect(records.map((record: { takeOver: { ballot: object } }) => record.takeOver.ballot)).toEqual([
+    { round: 7, owner: 1 },
+    { round: 7, owner: 2 },
+    ballots[2],
+  ]);
+  expect(readFrame(bytes, new StringCache(), owners)).toMatchObject({ messages });
+  expect(readFrame(bytes, new StringCache())).toEqual({
+    kind: "refused",
+    why: "a ballot with the unknown owner 1",
+  });
+});

@@ -15,6 +15,7 @@ import type { NodeCertificates } from "../../../access/tls/node-certificates.js"
 import type { NodeTls } from "../../../node/tls/node-tls.js";
 import type { OperatorCertificate } from "../../../node/tls/operator-certificate.js";
 import { TlsAcceptor } from "../../../node/tls/tls-acceptor.js";
+import type { VersionRange } from "../../../core/version.js";
 
 export const CLUSTER = "c1";
 
@@ -35,6 +36,8 @@ export class BeatClock extends SystemClock {
 export interface PeerNodeOptions {
   readonly storeId?: string;
   readonly bootCount?: number;
+  readonly startId?: string;
+  readonly versions?: () => VersionRange;
   /** Enables TLS. */
   readonly certificates?: NodeCertificates;
   readonly operator?: OperatorCertificate;
@@ -82,11 +85,12 @@ export class PeerNode {
         nodeId,
         storeId: this.storeId,
         bootCount: options.bootCount ?? 1,
-        startId: "s",
+        startId: options.startId ?? "s",
         startGeneration: 1,
       },
       clock: this.clock,
       random: new SeededRandom(1),
+      ...(options.versions && { versions: options.versions }),
       logger,
       certificates,
       limits: { backoffMinMs: 1, backoffMaxMs: 4, ...options.limits },

@@ -44,6 +44,29 @@ describe("a connection between two nodes", () => {
     expect(b.linkChanges).toEqual([{ peer: "a", up: true }]);
   });
 
+  it("shortens the ballots of both ends once the cluster has version 2, without reconnecting", async () => {
+    let min = 1;
+    const [a, b] = await peers.pair({ startId: "12345678", versions: () => ({ min, max: 2 }) });
+    const messages = ["a", "b"].map((nodeId): PeerMessage => ({
+      kind: "takeOver",
+      partition: 1,
+      epoch: 1,
+      ballot: { round: 1, nodeId, boot: 0x12345678 },
+    }));
+    const bytesOfBoth = async (): Promise<number> => {
+      const before = a.linkTo(b).exchange.bytesSent;
+      for (const message of messages) a.transport.send("b", message);
+      await until(() => b.received.length === 2);
+      expect(b.received.splice(0).map(({ message }) => message)).toEqual(messages);
+      return a.linkTo(b).exchange.bytesSent - before;
+    };
+    const long = await bytesOfBoth();
+    min = 2;
+    await beatAndHear(a, b);
+    expect(await bytesOfBoth()).toBeLessThan(long);
+    expect(a.linkChanges).toHaveLength(1);
+  });
+
   it("batches all messages sent in one event loop turn into one frame", async () => {
     const [a, b] = await peers.pair();
     const before = a.linkTo(b).exchange;
