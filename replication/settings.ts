@@ -41,7 +41,10 @@ export interface ReplicationSettings {
    * busiest partition's oldest operations are forgotten early, and retries that might repeat one of them are refused.
    */
   readonly operationCountMax: number;
-  /** Bytes of log kept per partition after every replica has applied it, to cover short absences. */
+  /**
+   * A partition's log is trimmed when it exceeds this size, as far as every replica has applied it. Entries that are trimmed
+   * before RocksDB flushes them are never written to a table file. A smaller size takes more range deletions.
+   */
   readonly logBytesKept: number;
   /**
    * Size and age limits on the hints kept per partition for an absent replica (R17, R20). Age is measured from when an
@@ -87,7 +90,7 @@ export const DEFAULT_REPLICATION_SETTINGS: ReplicationSettings = {
   operationWindowMs: 600_000,
   arrivalMs: 60_000,
   operationCountMax: 8_000_000,
-  logBytesKept: 1024 * 1024,
+  logBytesKept: 64 * 1024,
   hintBytesMax: 64 * 1024 * 1024,
   hintWindowMs: 3 * 3_600_000,
   standInAfterMs: 60_000,

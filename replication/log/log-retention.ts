@@ -1,8 +1,8 @@
 /**
  * Decides how much log a replica keeps on disk, and finds the operations of trimmed entries (R17).
  *
- * An entry may be trimmed once every replica has applied it. A small amount is kept beyond that to cover short
- * absences. The entries that an absent replica has missed are its hints. They are kept until they exceed a size or age
+ * An entry may be trimmed once every replica has applied it. Trims wait until a small amount has gathered.
+ * The entries that an absent replica has missed are its hints. They are kept until they exceed a size or age
  * limit, after which the replica needs a transfer. The operations in trimmed entries move to compact records, which are
  * kept until this replica has known them for the whole operation window, so that retries are still recognized (R11).
  *
@@ -94,6 +94,7 @@ export class LogRetention {
   #bytes: number;
   #trimming: Promise<void> | undefined;
   #closed = false;
+  #hasTrimmed = false;
   /** Incremented whenever the log is replaced, to detect stale reads. */
   #generation = 0;
   /** No operation record can be deleted until the operations up to this index have expired. */
@@ -266,7 +267,11 @@ export class LogRetention {
     const { last, bytes, operations } = this.#inMemory(replica, cut) ?? (await this.#onDisk(cut));
     if (last < first) return;
     const { expiredTo } = replica.operations;
-    const mutations: Mutation[] = [{ family, key: LOG_START, end: logKey(last + 1) }];
+    // Overlapping range deletions would cost RocksDB time that grows with the square of their number. Only the first one
+    // starts at the beginning, because a replica that has lost state ignores its old entries.
+    const mutations: Mutation[] = [
+      { family, key: this.#hasTrimmed ? logKey(first) : LOG_START, end: logKey(last + 1) },
+    ];
     const remembered = operations.filter(({ index }) => index > expiredTo);
     // Limit the size of each record, because a transfer must fit it into one message.
     const records = batchesOf(remembered, operationBytes, BATCH_BYTES_MAX);
@@ -287,6 +292,7 @@ export class LogRetention {
     await store.write(mutations, { sync: "none" });
     if (generation !== this.#generation) return;
     this.#firstIndex = last + 1;
+    this.#hasTrimmed = true;
     replica.operations.trimmed(last);
     this.#bytes = replica.consensus.lastIndex > last ? Math.max(0, this.#bytes - bytes) : 0;
     handoff.entriesDropped += Math.max(0, last - Math.max(allApplied, first - 1));
