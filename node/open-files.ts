@@ -5,6 +5,7 @@
  * Node.js raises the soft limit to the hard limit at startup, so this module uses the limit that the running process
  * sees.
  */
+import { existsSync, readFileSync } from "node:fs";
 import type { NodeConfig } from "./config/settings.js";
 import { StartError } from "../core/start-error.js";
 import { GOSSIP_CONNECTIONS_MAX } from "../gossip/sockets.js";
@@ -27,6 +28,8 @@ const SHARED_FILES_MIN = 256;
 
 const FIXED_FILES = OWN_FILES + ADMIN_CONNECTIONS_MAX + GOSSIP_CONNECTIONS_MAX;
 
+const LIMITS_FILE = "/proc/self/limits";
+
 type Connections = Pick<NodeConfig, "httpConnectionsMax" | "grpcConnectionsMax">;
 
 export interface Wanted extends Connections {
@@ -41,6 +44,9 @@ export interface OpenFiles extends Connections {
 
 /** Returns this process's open file limit, or Infinity if it has none. */
 export function openFilesLimit(): number {
+  const listed = existsSync(LIMITS_FILE) && /^Max open files +(\d+)/m.exec(readFileSync(LIMITS_FILE, "utf8"));
+  if (listed) return Number(listed[1]);
+  // The report works on every system, but is slow, because it describes the whole process.
   const { userLimits } = process.report.getReport() as {
     userLimits?: { open_files?: { soft: number | "unlimited" } };
   };

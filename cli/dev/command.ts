@@ -14,6 +14,8 @@ const DEFAULTS = {
   dataDirectory: ".covey-dev",
   partitions: "1",
   ballastBytes: "0",
+  // The cache is allocated at once. A large one makes V8 run a full collection in the middle of the start.
+  cacheBytes: "16MiB",
   // Only the DynamoDB port is fixed. The usual gRPC and admin ports, 7000 and 8080, are often taken on a laptop.
   gossipPort: "0",
   grpcPort: "0",

@@ -100,7 +100,8 @@ function fromText(name: SettingName, text: string): unknown {
 
 function validated(given: ReadonlyMap<SettingName, Sourced>): NodeConfig {
   const values = Object.fromEntries(Array.from(given, ([name, { value }]) => [name, value]));
-  const result = settings.safeParse(values);
+  // Compiling the schema would take longer than this one use of it.
+  const result = settings.safeParse(values, { jitless: true });
   if (!result.success) {
     const wrong = new Set(result.error.issues.map((issue) => issue.path[0] as SettingName));
     throw problem(Array.from(wrong, (name) => describeProblem(name, given.get(name))));

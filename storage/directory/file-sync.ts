@@ -5,7 +5,7 @@
  * Source: Pillai et al., "All File Systems Are Not Created Equal", OSDI 2014, section 4 (atomic replacement).
  */
 import * as fs from "node:fs";
-import { open, rename } from "node:fs/promises";
+import { open, rename, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { promisify } from "node:util";
 
@@ -56,11 +56,15 @@ export async function syncDirectory(path: string, sync: Pick<FileSync, "fsync">)
  * Atomically creates or replaces a file, so that after a crash it has either the old or the new content. The file is
  * durable when the promise resolves.
  */
-export async function replaceFile(path: string, content: string | Uint8Array, sync: FileSync): Promise<void> {
+export async function replaceFile(
+  path: string,
+  content: string | Uint8Array | readonly Uint8Array[],
+  sync: FileSync,
+): Promise<void> {
   const temporary = `${path}.new`;
   const file = await open(temporary, "w", 0o600);
   try {
-    await file.writeFile(content);
+    await writeFile(file, content);
     await sync.fsync(file.fd);
   } finally {
     await file.close();

@@ -50,8 +50,7 @@ export class JournalFile implements JournalMedium {
    */
   async open(): Promise<void> {
     const file = await this.read();
-    if (file === undefined || hasDamagedSector(file))
-      await replaceFile(this.#path, blankSectors(FILE_BYTES), this.#sync);
+    if (file === undefined || hasDamagedSector(file)) await replaceFile(this.#path, blankFile(), this.#sync);
     this.#handle = await open(this.#path, constants.O_WRONLY | DURABLE_WRITES);
   }
 
@@ -62,4 +61,10 @@ export class JournalFile implements JournalMedium {
   async close(): Promise<void> {
     await this.#handle?.close();
   }
+}
+
+/** Repeats one buffer, because allocating the whole file would slow the first start. */
+function blankFile(): Buffer[] {
+  const parts = 16;
+  return new Array<Buffer>(parts).fill(blankSectors(FILE_BYTES / parts));
 }

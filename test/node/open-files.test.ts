@@ -1,3 +1,4 @@
+import { execSync } from "node:child_process";
 import { expect, it } from "vitest";
 import { openFilesLimit, shareOpenFiles } from "../../node/open-files.js";
 
@@ -29,5 +30,7 @@ it("refuses to start with too few file descriptors, and says what to do", () => 
 });
 
 it("reads this process's limit on open files", () => {
-  expect(openFilesLimit()).toBeGreaterThan(0);
+  expect(openFilesLimit()).toBe(
+    Number(execSync("ulimit -n", { encoding: "utf8" }).replace("unlimited", "Infinity")),
+  );
 });

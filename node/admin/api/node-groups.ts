@@ -8,8 +8,6 @@ const NAMED_MAX = 8;
 /** Worst first. Any other condition comes after these, and "up" comes last. */
 const FAILURES = ["dead", "unreachable", "suspect", "left", "not ready"];
 
-const collator = new Intl.Collator("en", { numeric: true });
-
 export type Grouping = "zone" | "machine" | "node";
 type Placed = Readonly<Record<"name" | "machine" | "zone", string>>;
 
@@ -40,6 +38,8 @@ export function groupNodes<Node extends Placed>(
 ): NodeGroup<Node>[] {
   if (by === undefined && !isLarge(nodes)) return nodes.map((node) => groupOf([node]));
   const pathOf = ({ zone, machine, name }: Node): string => `${zone} ${machine} ${name}`;
+  // Not a constant of the module, because the first collator of a process takes 10 ms to create.
+  const collator = new Intl.Collator("en", { numeric: true });
   const sorted = nodes.toSorted(
     (a, b) => rankOf(conditionOf(a)) - rankOf(conditionOf(b)) || collator.compare(pathOf(a), pathOf(b)),
   );

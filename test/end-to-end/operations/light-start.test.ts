@@ -1,0 +1,37 @@
+/** `covey dev` starts fast because it does little. This checks what it does, which does not depend on the machine. */
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { MAIN } from "../../support/local-nodes.js";
+
+it("covey dev gets ready without heavy packages, slow calls or large buffers", () => {
+  const script = `
+    process.argv = ["node", "dev", "--memory", "--port", "0"];
+    const calls = [];
+    const watch = (owner, name) => {
+      const original = owner[name];
+      Object.defineProperty(owner, name, { get: () => (calls.push(name), original) });
+    };
+    for (const name of ["Collator", "DateTimeFormat", "NumberFormat"]) watch(Intl, name);
+    if (process.platform === "linux") watch(process.report, "getReport");
+    const write = process.stdout.write.bind(process.stdout);
+    process.stdout.write = (text) => {
+      if (!text.includes("covey ready")) return true;
+      const report = JSON.stringify([Object.keys(require.cache), calls, process.memoryUsage().arrayBuffers]);
+      process.on("exit", () => write(report));
+      process.kill(process.pid);
+    };
+    require(${JSON.stringify(MAIN)});`;
+  // With source maps, the chunks go through Node's own loader, which lists them.
+  const output = execFileSync(process.execPath, ["--enable-source-maps", "-e", script], { timeout: 60_000 });
+  const [files, calls, bufferBytes] = JSON.parse(String(output)) as [string[], string[], number];
+  const sources = files
+    .filter((file) => file.includes("chunks") && !file.includes("rolldown-runtime"))
+    .flatMap((chunk) => (JSON.parse(readFileSync(`${chunk}.map`, "utf8")) as { sources: string[] }).sources);
+  expect(sources).toContainEqual(expect.stringContaining("node/covey-node.ts"));
+  const heavy = /node_modules\/(@aws-sdk|@smithy|@platformatic|ion-js|fzstd|xxhash-wasm|yaml)\//;
+  expect(sources.filter((source) => heavy.test(source))).toEqual([]);
+  expect(calls).toEqual([]);
+  // V8 starts a full collection at this size.
+  expect(bufferBytes).toBeLessThan(64 * 2 ** 20);
+});
