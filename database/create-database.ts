@@ -76,6 +76,8 @@ export interface DatabaseDependencies {
   /** See `FeedDriverOptions`. */
   readonly commandBytesMax?: number | undefined;
   readonly targetBytesMax?: number | undefined;
+  /** See `DictionaryBuilderOptions`. */
+  readonly sampleWrites?: number | undefined;
   /** The mode of tables without the tag `covey:indexes`. Defaults to "asynchronous". */
   readonly indexes?: IndexMode;
   /** Receives the failures of background jobs. */
@@ -181,6 +183,7 @@ class Coordinator implements DatabaseWithJobs {
     this.jobs = new Jobs({
       ...dependencies,
       ...keys,
+      clusterVersion,
       regions,
       matchSettings: (table) => matchSettings(table, this.#services),
       time,

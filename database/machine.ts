@@ -46,7 +46,7 @@ import {
 } from "./records/table-statistics-record.js";
 import type { ReferenceTime } from "./reference-time.js";
 import { adoptWrite } from "./replica/adopt-write.js";
-import { keysOfItemWrite } from "./replica/apply-change.js";
+import { keysOfItemWrite, type ChangeServices } from "./replica/apply-change.js";
 import { readChangePage, readClockState, readItemPage } from "./replica/archive-read.js";
 import { bulkPutWrite } from "./replica/bulk-put-write.js";
 import { ChangeRows, markWrite } from "./replica/change-rows.js";
@@ -102,6 +102,7 @@ export interface MachineDependencies {
   readonly replicaOf?: SplitWritesOptions["replicaOf"];
   /** Shared with this node's database. By default, cluster time is the time on `clock`. */
   readonly changeRows?: ChangeRows;
+  readonly onItem?: ChangeServices["onItem"];
   /** Maximum bytes of a committed transaction to apply per entry (T17). Default: FINISH_BYTES_MAX. */
   readonly finishBytesMax?: number | undefined;
   /** Returns the database's reference time. By default, agreed time is always believed. */
@@ -133,6 +134,7 @@ class DatabaseMachine implements PartitionMachine {
     outboxes,
     replicaOf = () => undefined,
     changeRows,
+    onItem,
     finishBytesMax,
     expiryLeadMs,
     time,
@@ -153,6 +155,7 @@ class DatabaseMachine implements PartitionMachine {
       tables,
       outboxBound: outboxes && new OutboxBound(outboxes, { ...DEFAULT_CONFIG, ...config }),
       changeRows: changeRows ?? new ChangeRows(() => clock.wallMs()),
+      onItem,
       finishBytesMax: finishBytesMax ?? FINISH_BYTES_MAX,
     };
   }

@@ -1,8 +1,12 @@
 /**
  * A table's keys at one revision (E2). The catalog stores them as JSON, wrapped with a cluster secret. Each key is
  * unwrapped on first use.
+ *
+ * A key may be followed by attribute names, as a JSON array. The dictionary of a key has its names and those of all earlier
+ * keys. So a node that can open a row can always expand it too (E11).
  */
 import { CoveyError } from "../../core/errors.js";
+import { NameDictionary } from "../../core/items/name-dictionary.js";
 import type { RandomBytes } from "../../core/random.js";
 import { sealerOf, type ClusterSecrets } from "../secret/cluster-secrets.js";
 import { LookupKey } from "./lookup-key.js";
@@ -10,14 +14,19 @@ import { keyIdOf, ValueKey } from "./value-key.js";
 
 const KEY_BYTES = 32;
 const LOOKUP_ID = 0;
+const NO_NAMES = new NameDictionary([]);
 /**
  * Upper bound on key ids, which are table revisions. A sealed value starts with its key id, so its first byte is never
  * `{` and it cannot be mistaken for JSON.
  */
 const IDS_END = "{".charCodeAt(0) * 2 ** 24;
 
-export function randomTableKey(randomBytes: RandomBytes): Uint8Array {
-  return randomBytes(KEY_BYTES);
+/** Returns a new key, which adds `names` to the dictionary. Release 0.1.0 cannot use a key with names. */
+export function randomTableKey(randomBytes: RandomBytes, names: readonly string[] = []): Uint8Array {
+  return Buffer.concat([
+    randomBytes(KEY_BYTES),
+    Buffer.from(names.length === 0 ? "" : JSON.stringify(names)),
+  ]);
 }
 
 export interface StoredKeys {
@@ -55,6 +64,7 @@ export class TableKeyring {
   readonly #stored: StoredKeys;
   readonly #owner: KeyringOwner;
   readonly #valueKeys = new Map<number, ValueKey>();
+  readonly #dictionaries = new Map<number, NameDictionary>();
   #lookup: LookupKey | undefined;
 
   constructor(stored: StoredKeys, owner: KeyringOwner) {
@@ -71,6 +81,12 @@ export class TableKeyring {
 
   get currentId(): number {
     return this.#stored.current;
+  }
+
+  /** Whether a new key would be wrapped with the same secret as the current one. If not, other nodes may lack that secret. */
+  get usesFirstSecret(): boolean {
+    const wrapped = Buffer.from(this.#stored.wrapped[this.#stored.current]!, "base64");
+    return sealerOf(wrapped) === this.#owner.secrets?.first.fingerprint;
   }
 
   /** Ids of the value keys, oldest first. */
@@ -100,6 +116,26 @@ export class TableKeyring {
     const plain = id === undefined ? undefined : this.#valueKey(id).open(sealed, place);
     if (plain === undefined) throw this.#unreadable();
     return plain;
+  }
+
+  /** Returns the dictionary for rows that are sealed with this key, or undefined if they are JSON. */
+  dictionaryOf(id: number): NameDictionary | undefined {
+    let dictionary = this.#dictionaries.get(id);
+    if (dictionary === undefined) {
+      if (this.#stored.wrapped[id] === undefined) return this.#laterKeyring(id).dictionaryOf(id);
+      const previous = this.ids.findLast((one) => one < id);
+      const earlier = (previous === undefined ? undefined : this.dictionaryOf(previous)) ?? NO_NAMES;
+      const added = this.namesOf(id);
+      dictionary = added.length === 0 ? earlier : new NameDictionary([...earlier.names, ...added]);
+      this.#dictionaries.set(id, dictionary);
+    }
+    return dictionary === NO_NAMES ? undefined : dictionary;
+  }
+
+  /** Returns the names that one of this keyring's keys adds to the dictionary. */
+  namesOf(id: number): readonly string[] {
+    const json = this.#unwrap(id).toString("utf8", KEY_BYTES);
+    return json === "" ? [] : (JSON.parse(json) as string[]);
   }
 
   /** The inverse of `lookup.seal`. */
@@ -144,16 +180,16 @@ export class TableKeyring {
   #valueKey(id: number): ValueKey {
     let key = this.#valueKeys.get(id);
     if (key !== undefined) return key;
-    if (this.#stored.wrapped[id] === undefined) return this.#laterKey(id);
+    if (this.#stored.wrapped[id] === undefined) return this.#laterKeyring(id).#valueKey(id);
     // `#unwrap` throws if there are no secrets.
-    key = new ValueKey(id, this.#unwrap(id), this.#owner.secrets!.randomBytes);
+    key = new ValueKey(id, this.#unwrap(id).subarray(0, KEY_BYTES), this.#owner.secrets!.randomBytes);
     this.#valueKeys.set(id, key);
     return key;
   }
 
-  #laterKey(id: number): ValueKey {
+  #laterKeyring(id: number): TableKeyring {
     const latest = this.#owner.latest?.();
-    if (latest !== undefined && latest !== this) return latest.#valueKey(id);
+    if (latest !== undefined && latest !== this) return latest;
     const mayCome = id > this.#owner.table.revision && id < IDS_END;
     throw mayCome ? this.#unavailable(`it has not learned of key ${id} yet`) : this.#unreadable();
   }

@@ -21,12 +21,13 @@ export async function reseal(table: string, options: KeysOptions, { print }: Com
   const { keyId } = step;
   while (step.next !== undefined) {
     step = await admin.call("reseal", { table, from: step.next });
-    if (step.keyId !== keyId)
-      throw new CommandError("the key was rotated during the reseal: reseal again", EXIT_FAILED);
+    // A newer key does no harm, and a table takes one by itself whenever its dictionary grows (E11).
+    if (step.keyId < keyId)
+      throw new CommandError("the table went back to an older key: rotate and reseal again", EXIT_FAILED);
     resealed += step.resealed;
     unreadable += step.unreadable;
   }
-  print(`resealed ${resealed} rows of ${table} with key ${keyId}\n`);
+  print(`resealed ${resealed} rows of ${table} with key ${keyId}${step.keyId > keyId ? " or newer" : ""}\n`);
   if (step.otherKeys > 0)
     print(`other keys kept: ${step.otherKeys}; logs, streams and lagging replicas may still need them\n`);
   if (unreadable > 0)

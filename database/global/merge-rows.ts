@@ -1,4 +1,4 @@
-/** Takes the rows that another region has sent to their partitions (G4, G5). */
+/** Routes rows from another region to their partitions (G4, G5). */
 import { backoffMs } from "../../core/async/backoff.js";
 import { forEachBounded } from "../../core/async/for-each-bounded.js";
 import { pause } from "../../core/async/pause.js";

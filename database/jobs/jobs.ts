@@ -25,6 +25,7 @@ import { BackupRecovery } from "./backup/backup-recovery.js";
 import { BackupScheduler } from "./backup/backup-scheduler.js";
 import { RestoreTest } from "./backup/restore-test.js";
 import { verificationWork } from "./backup/verification.js";
+import { DictionaryBuilder, type DictionaryBuilderOptions } from "./dictionary-builder.js";
 import { Expirer, type ExpirerOptions } from "./expirer.js";
 import { FeedDriver, type FeedDriverOptions } from "./feed/feed-driver.js";
 import { GlobalChanger, type GlobalChangerOptions } from "./global/global-changer.js";
@@ -51,6 +52,7 @@ import { VectorLoader, type VectorLoaderOptions } from "./vector-loader.js";
 const EXPIRE_POLL_MS = 20;
 
 export type JobsOptions = BacklogBoundOptions &
+  DictionaryBuilderOptions &
   ExpirerOptions &
   FeedDriverOptions &
   IndexRepairOptions &
@@ -68,6 +70,7 @@ export class Jobs {
   readonly streamTrimmer: StreamTrimmer;
   readonly restoreTest: RestoreTest;
   readonly keyRotation: KeyRotation;
+  readonly dictionaries: DictionaryBuilder;
   readonly backlog: BacklogBound;
   readonly #context: JobContext & { readonly backup: BackupServices };
   readonly #bulkDrivers: readonly Pick<BulkJobDriver<unknown>, "cancel">[];
@@ -116,6 +119,7 @@ export class Jobs {
     this.#add(new BackupCheck(options));
     this.restoreTest = this.#add(new RestoreTest(options));
     this.keyRotation = new KeyRotation(options, this.#addOnDemand("key-rotation"));
+    this.dictionaries = this.#add(new DictionaryBuilder(options, this.keyRotation));
   }
 
   start(): void {

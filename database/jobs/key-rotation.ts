@@ -92,6 +92,25 @@ export class KeyRotation implements WrappedKeys {
     );
   }
 
+  /**
+   * Extends the table's dictionary by rotating its key (E11). `choose` returns the names to add to the latest keyring. Resolves to
+   * false, without a change, while a member is down or behind. Adds nothing while the cluster secret is being rotated.
+   */
+  async addNames(
+    table: TableDefinition,
+    choose: (keyring: TableKeyring) => readonly string[],
+    attempt: Attempt,
+  ): Promise<boolean> {
+    const { tables, membersBehind } = this.#options;
+    if ((await membersBehind(tables.described(table.name).version)).length > 0) return false;
+    await tables.changeKeys(table, (keyring, revision) => {
+      const names = keyring.usesFirstSecret ? choose(keyring) : [];
+      return names.length === 0 ? keyring : this.#withNewKey(keyring, revision, names);
+    });
+    await this.#useLastKey(table, attempt);
+    return true;
+  }
+
   async #rewrap(): Promise<number> {
     const { tables, secrets } = this.#options;
     await tables.refresh();
@@ -110,20 +129,33 @@ export class KeyRotation implements WrappedKeys {
   }
 
   async #rotate(name: string, attempt: Attempt): Promise<KeyState> {
-    const { tables, secrets } = this.#options;
+    const { tables } = this.#options;
     await tables.refresh();
     const table = this.#sealedTable(name);
     await tables.changeKeys(table, (keyring, revision) => {
-      // Resume an unfinished rotation instead of adding another key.
-      if (keyring.ids.at(-1)! > keyring.currentId) return keyring;
-      if (keyring.ids.length >= KEYS_MAX)
-        throw new CoveyError("LimitExceededException", `a table can have at most ${KEYS_MAX} keys`);
-      if (secrets === undefined)
-        throw new CoveyError("ServiceUnavailable", "this node has no cluster secret");
-      return keyring.withKey(revision, randomTableKey(secrets.randomBytes));
+      // Resume an operator's unfinished rotation. A key that came with names may be from before a leak, so it does not count.
+      const last = keyring.ids.at(-1)!;
+      const isUnfinished = last > keyring.currentId && keyring.namesOf(last).length === 0;
+      return isUnfinished ? keyring : this.#withNewKey(keyring, revision, []);
     });
-    const id = this.#sealedTable(name).keyring.ids.at(-1)!;
-    await this.#untilEverywhere(tables.described(name).version, attempt);
+    await this.#useLastKey(table, attempt);
+    return stateOf(this.#sealedTable(name).keyring);
+  }
+
+  #withNewKey(keyring: TableKeyring, revision: number, names: readonly string[]): TableKeyring {
+    const { secrets } = this.#options;
+    if (keyring.ids.length >= KEYS_MAX)
+      throw new CoveyError("LimitExceededException", `a table can have at most ${KEYS_MAX} keys`);
+    if (secrets === undefined) throw new CoveyError("ServiceUnavailable", "this node has no cluster secret");
+    return keyring.withKey(revision, randomTableKey(secrets.randomBytes, names));
+  }
+
+  async #useLastKey(table: TableDefinition, attempt: Attempt): Promise<void> {
+    const { tables } = this.#options;
+    const entry = tables.described(table.name);
+    if (entry.table.id !== table.id) return;
+    const id = entry.table.keyring!.ids.at(-1)!;
+    await this.#untilEverywhere(entry.version, attempt);
     await tables.changeKeys(table, (keyring) => {
       if (!keyring.ids.includes(id))
         throw new CoveyError(
@@ -132,7 +164,6 @@ export class KeyRotation implements WrappedKeys {
         );
       return keyring.currentId < id ? keyring.withCurrent(id) : keyring;
     });
-    return stateOf(this.#sealedTable(name).keyring);
   }
 
   async #reseal(

@@ -28,7 +28,7 @@ export interface VersionRow extends Version {
   readonly isDeleted: boolean;
 }
 
-/** Has enough to size a page and to find tombstones without reading other rows. */
+/** Holds enough data to size a page and to find tombstones without reading other rows. */
 export interface QueueRow {
   /** The stored size of the item, or 0 for a tombstone. */
   readonly itemBytes: number;

@@ -36,6 +36,8 @@ const COLLECTION_VALUE_BYTES = 6;
 export interface ChangeServices {
   readonly outboxBound: OutboxBound | undefined;
   readonly changeRows: ChangeRows;
+  /** Sees each item that is about to be stored. */
+  readonly onItem?: ((table: TableDefinition, itemKey: Uint8Array, image: ItemImage) => void) | undefined;
 }
 
 /** A write's role in its log entry. */
@@ -156,6 +158,7 @@ export function applyChange(change: ItemChange, inputs: ChangeInputs): AppliedCh
 
   const sealed = sealItemEffects(table, effects, row);
   if (!role.isDecided) checkEntrySize(sealed);
+  if (after !== undefined) services.onItem?.(table, itemKey, after);
   const archived = withChangeRows(withVersionRows(sealed, change, inputs), inputs);
   return archived === "tooEarly" ? archived : { effects: archived, indexUnits, collectionBytes };
 }

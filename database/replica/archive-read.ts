@@ -11,6 +11,7 @@ import {
   rangeOfChanges,
 } from "../records/change-record.js";
 import { rangeOfKind, statisticsKey, tableIdOfItemKey, type KeyRange } from "../records/record-key.js";
+import { expandedLengthOf } from "../records/stored-item.js";
 import { isTableLock } from "../records/table-lock.js";
 import { refuseClosedTable } from "../records/table-statistics-record.js";
 import { decodeLock } from "../records/transaction-record.js";
@@ -82,7 +83,7 @@ async function scanPage(
     for (const row of batch) {
       if (bytes >= bytesMax && !isOldItemKey(row.key)) return { rows, next: rows.at(-1)!.key };
       rows.push(row);
-      bytes += row.key.length + row.value.length;
+      bytes += row.key.length + expandedLengthOf(row.value);
     }
     if (batch.length < limit) break;
     gte = keyAfter(batch.at(-1)!.key);

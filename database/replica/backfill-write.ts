@@ -16,7 +16,7 @@ import {
 import { backfillKey, queueGuards, versionKey } from "../records/derived-key.js";
 import { decodeBackfillProgress, encodeBackfillProgress } from "../records/backfill-record.js";
 import { addressOfItemKey, statisticsKey } from "../records/record-key.js";
-import { jsonOfStored } from "../records/stored-item.js";
+import { expandedLengthOf, jsonOfStored } from "../records/stored-item.js";
 import { isClosedTable } from "../records/table-statistics-record.js";
 import { openItem, sealEffect, unlessUnreadable } from "../sealing/sealed-item.js";
 import type { TableLookup } from "../tables/table-catalog.js";
@@ -90,7 +90,7 @@ function evaluateBackfill(
     const made = global ? firstVersionRows(global, items, count, context) : placeRows(kind, position, rows);
     if (outboxBound?.isHalfFull(key, made) === true) break;
     effects.push(...made);
-    bytes += stored?.length ?? 0;
+    bytes += expandedLengthOf(stored);
     for (const effect of made) bytes += effect.key.length + (effect.value?.length ?? 0);
   }
   if (count === 0 && items.length > 0) return resultOnly({ kind: "paused" });
@@ -118,7 +118,7 @@ function firstVersionRows(
     itemKey: items[i]!.key,
     old: undefined,
     version,
-    itemBytes: stored.length,
+    itemBytes: expandedLengthOf(stored),
   });
 }
 

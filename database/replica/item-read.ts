@@ -14,7 +14,7 @@ import {
 } from "../commands/transaction-read.js";
 import { project, type BoundProjection } from "../expressions/expressions.js";
 import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
-import { sizeOfStored } from "../records/stored-item.js";
+import { expandedLengthOf, sizeOfStored } from "../records/stored-item.js";
 import { refuseLockedTable } from "../records/table-lock.js";
 import { readLastDeletion, refuseClosedTable } from "../records/table-statistics-record.js";
 import {
@@ -154,7 +154,8 @@ class ItemProjector {
         this.#items.push(undefined);
         continue;
       }
-      const isSliced = this.#projection !== undefined || this.#bytes + value.length > UNSLICED_BYTES;
+      const isSliced =
+        this.#projection !== undefined || this.#bytes + expandedLengthOf(value) > UNSLICED_BYTES;
       if (isSliced && this.#slice.isUsedUp) return undefined;
       const json = isSliced ? this.#slice.measure(() => this.#show(i, value)) : this.#show(i, value);
       this.#items.push({ size: sizeOfStored(value), json });

@@ -134,7 +134,7 @@ async function readQueuePage(
 }
 
 /**
- * Reads the current item and version for each queue key, and omits collected tombstones. Reads are no snapshot, so a pair
+ * Reads the current item and version for each queue key, and omits collected tombstones. Reads do not use a snapshot, so a pair
  * counts only if one entry wrote both, or if the version was the same before and after the item was read (G7).
  */
 async function readItems(

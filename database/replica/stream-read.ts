@@ -13,6 +13,7 @@ import type {
 } from "../commands/stream-request.js";
 import { partOfStreamKey, rangeOfStream, trimKey } from "../records/derived-key.js";
 import { statisticsKey } from "../records/record-key.js";
+import { savedBytesOf } from "../records/stored-item.js";
 import {
   comparePoints,
   decodePoint,
@@ -119,7 +120,8 @@ class StreamPageBuilder {
     const { point, part } = partOfStreamKey(key);
     const { records } = this;
     this.#rows++;
-    this.#bytes += value.length;
+    const image = part === 0 ? decodeStreamRecordHead(value).oldImage : value;
+    this.#bytes += value.length + (image === undefined ? 0 : savedBytesOf(image));
     const isTooLarge = this.#bytes > bytesMax;
     if (part === 0) {
       this.isFull = records.length === limit || (isTooLarge && records.length > 0);

@@ -33,6 +33,7 @@ import {
 import { decodeWriteResult, encodeWriteResult } from "../commands/write-result.js";
 import { CLOCK_KEY, decodeClock, raiseClock, type PartitionClock } from "../records/change-record.js";
 import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
+import { expandedLengthOf } from "../records/stored-item.js";
 import { isClosedTable } from "../records/table-statistics-record.js";
 import {
   decodeDated,
@@ -304,7 +305,7 @@ export class TransactionWrite {
 
   #itemBytes(actions: readonly TransactionAction[]): number {
     const written = actions.filter(({ isCheck }) => !isCheck);
-    return written.reduce((sum, { write }) => sum + (this.#draft.get(write.key)?.length ?? 0), 0);
+    return written.reduce((sum, { write }) => sum + expandedLengthOf(this.#draft.get(write.key)), 0);
   }
 
   #apply({ items }: PreparedRecord, second: number, bytesMax: number): ReturnType<typeof applyPrepared> {

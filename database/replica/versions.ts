@@ -25,7 +25,7 @@ export interface VersionChange {
   readonly nowMs?: number;
 }
 
-/** Returns the version of a client's write. It is above the item's own, whatever the clock says, and depends on no other item (G1, G2). */
+/** Returns the version of a client's write. It exceeds the item's current version even if the clock is wrong, and depends on no other item (G1, G2). */
 export function nextVersion(
   { self, shared }: GlobalState,
   old: Version | undefined,

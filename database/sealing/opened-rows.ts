@@ -7,7 +7,7 @@
 import type { Notes } from "../../access/sealing/table-keyring.js";
 import { VALUE_SEAL_BYTES } from "../../access/sealing/value-key.js";
 import { TAG_BYTES } from "../../core/crypto/aead.js";
-import { SIZE_BYTES } from "../records/stored-item.js";
+import { savedBytesOf, SIZE_BYTES } from "../records/stored-item.js";
 
 const JSON_AT = SIZE_BYTES + TAG_BYTES;
 
@@ -27,7 +27,8 @@ export function recallJson(notes: Notes, rowKey: Uint8Array, sealed: Uint8Array)
 }
 
 function belongsTo(note: Uint8Array, sealed: Uint8Array): boolean {
-  if (note.length - JSON_AT !== sealed.length - SIZE_BYTES - VALUE_SEAL_BYTES) return false;
+  const savedBytes = note.length - JSON_AT - (sealed.length - SIZE_BYTES - VALUE_SEAL_BYTES);
+  if (savedBytes < 0 || savedBytes > savedBytesOf(sealed)) return false;
   const tagAt = sealed.length - TAG_BYTES;
   for (let i = 0; i < SIZE_BYTES; i++) if (note[i] !== sealed[i]) return false;
   for (let i = 0; i < TAG_BYTES; i++) if (note[SIZE_BYTES + i] !== sealed[tagAt + i]) return false;

@@ -7,7 +7,7 @@ import { CoveyError, isTransient } from "../../core/errors.js";
 import type { Effect, Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
 import { encodeResealResult, type ResealCommand } from "../commands/reseal-command.js";
 import { isCollectionKey } from "../records/record-key.js";
-import { jsonOfStored } from "../records/stored-item.js";
+import { expandedLengthOf, jsonOfStored } from "../records/stored-item.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { openItem, sealItem } from "./sealed-item.js";
@@ -46,7 +46,7 @@ function reseal(
     if (stored === undefined || isCollectionKey(key) || keyIdOf(jsonOfStored(stored)) === keyId) continue;
     try {
       effects.push({ key, value: sealItem(table, key, openItem(table, key, stored)) });
-      bytes += stored.length;
+      bytes += expandedLengthOf(stored);
     } catch (error) {
       if (!(error instanceof CoveyError)) throw error;
       if (isTransient(error)) return { kind: "tooEarly" };

@@ -1,30 +1,60 @@
 /**
  * Storage format of an item (`stored-item.ts`) in an encrypted table: its size, then its sealed JSON (E1). Counting,
- * moving and deleting rows needs no key.
+ * moving and deleting rows needs no key. If the key has a dictionary, the compact form of the JSON is sealed instead (E10).
  *
  * The ciphertext is bound to the item's size and row key. Copies in outboxes, streams and prepared transactions are
  * bound to the key of the row they copy. All functions throw the same errors as `TableKeyring`, and pass data through
  * unchanged for unencrypted tables.
  */
 import type { TableKeyring } from "../../access/sealing/table-keyring.js";
+import { MalformedRecordError } from "../../core/byte-writer.js";
 import { CoveyError } from "../../core/errors.js";
+import { compactItem, expandItem } from "../../core/items/compact-item.js";
+import type { NameDictionary } from "../../core/items/name-dictionary.js";
+import { reached } from "../../core/reached.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { Effect } from "../../replication/machine.js";
 import { partOfStreamKey, rowKeyOfOutboxKey } from "../records/derived-key.js";
 import { isCollectionKey, tableIdOfItemKey } from "../records/record-key.js";
-import { jsonOfStored, SIZE_BYTES, sizeOfStored, storedItem } from "../records/stored-item.js";
+import {
+  headerOf,
+  headerOfStored,
+  jsonOfStored,
+  savedBytesOf,
+  SIZE_BYTES,
+  sizeOfStored,
+  storedItem,
+} from "../records/stored-item.js";
 import { decodeStreamRecordHead, encodeStreamRecordHead } from "../records/stream-record.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { recallJson, rememberJson } from "./opened-rows.js";
+import { keyIdOf } from "../../access/sealing/value-key.js";
 
 const OPENING_BRACE = "{".charCodeAt(0);
 
+/** An item is sealed again for each index that projects all its attributes, but needs to be made compact only once. */
+let lastCompacted: { stored: Uint8Array; dictionary: NameDictionary; compact: Uint8Array } | undefined;
+
 export function sealItem({ keyring }: TableDefinition, rowKey: Uint8Array, stored: Uint8Array): Uint8Array {
   if (keyring === undefined) return stored;
-  const sealed = keyring.seal(jsonOfStored(stored), associatedData(rowKey, stored), SIZE_BYTES);
-  sealed.writeUInt32BE(sizeOfStored(stored));
+  const json = jsonOfStored(stored);
+  const dictionary = keyring.dictionaryOf(keyring.currentId);
+  const content = dictionary === undefined ? json : shortestFormOf(stored, dictionary);
+  const header = headerOf(sizeOfStored(stored), json.length - content.length);
+  const sealed = keyring.seal(content, associatedData(rowKey, header), SIZE_BYTES);
+  sealed.writeUInt32BE(header);
   return sealed;
+}
+
+function shortestFormOf(stored: Uint8Array, dictionary: NameDictionary): Uint8Array {
+  if (lastCompacted?.stored === stored && lastCompacted.dictionary === dictionary)
+    return lastCompacted.compact;
+  const json = jsonOfStored(stored);
+  const compact = compactItem(json, dictionary);
+  if (compact === undefined || compact.length >= json.length) return json;
+  lastCompacted = { stored, dictionary, compact };
+  return compact;
 }
 
 export function openItem({ keyring }: TableDefinition, rowKey: Uint8Array, stored: Uint8Array): Uint8Array {
@@ -62,7 +92,11 @@ function openJson(
   const { notes } = keyring;
   const known = notes && recallJson(notes, rowKey, stored);
   if (known !== undefined) return known;
-  const json = keyring.open(jsonOfStored(stored), associatedData(rowKey, stored));
+  const sealed = jsonOfStored(stored);
+  const content = keyring.open(sealed, associatedData(rowKey, headerOfStored(stored)));
+  const savedBytes = savedBytesOf(stored);
+  const json =
+    savedBytes === 0 ? content : expanded(content, keyring.dictionaryOf(keyIdOf(sealed)!), savedBytes);
   if (remembers && notes !== undefined) rememberJson(notes, rowKey, stored, json);
   return json;
 }
@@ -112,6 +146,21 @@ export function unlessUnreadable<T>(work: () => T): T | undefined {
   }
 }
 
-function associatedData(rowKey: Uint8Array, stored: Uint8Array): Uint8Array {
-  return storedItem(sizeOfStored(stored), rowKey);
+function expanded(
+  compact: Uint8Array,
+  dictionary: NameDictionary | undefined,
+  savedBytes: number,
+): Uint8Array {
+  reached("a compact item is expanded");
+  try {
+    if (dictionary === undefined) throw new MalformedRecordError("its key has no dictionary");
+    return expandItem(compact, dictionary, compact.length + savedBytes);
+  } catch (cause) {
+    if (!(cause instanceof MalformedRecordError)) throw cause;
+    throw new CoveyError("InternalServerError", `a row cannot be expanded: ${cause.message}`, { cause });
+  }
+}
+
+function associatedData(rowKey: Uint8Array, header: number): Uint8Array {
+  return storedItem(header, rowKey);
 }

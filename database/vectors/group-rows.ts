@@ -3,6 +3,7 @@ import { Semaphore } from "../../core/async/semaphore.js";
 import { keyAfter, prefixEnd } from "../../core/bytes.js";
 import type { PartitionView, Row } from "../../replication/machine.js";
 import type { TimeSlice } from "../../replication/time-slice.js";
+import { expandedLengthOf } from "../records/stored-item.js";
 import { ownRows } from "../replica/own-rows.js";
 import { jsonOfRow } from "../sealing/sealed-item.js";
 import type { VectorIndex } from "../tables/derived-data.js";
@@ -68,7 +69,7 @@ export class GroupRows {
       while (this.#slice.isUsedUp) await this.#slice.nextTurn();
       this.#slice.measure(() => {
         const { item, floats } = decodeVectorRow(index, jsonOfRow(this.#tables, key, value));
-        use({ item, floats, key: key.subarray(prefix.length), rowBytes: value.length });
+        use({ item, floats, key: key.subarray(prefix.length), rowBytes: expandedLengthOf(value) });
       });
     }
   }

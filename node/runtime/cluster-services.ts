@@ -347,6 +347,7 @@ export class ClusterServices {
       random,
       background: this.background,
       newUuid: platform.newUuid,
+      sampleWrites: platform.tuning?.sampleWrites,
       commandBytesMax: tuning.commandBytesMax,
       targetBytesMax: tuning.targetBytesMax,
       coordinator: { nodeId: directory.nodeId, startId: directory.startId, bootCount: directory.bootCount },
@@ -462,6 +463,7 @@ export class ClusterServices {
         vectors: this.vectors,
         changeRows: this.#changeRows,
         time: () => this.database.time,
+        onItem: (table, itemKey, image) => this.database.jobs.dictionaries.notice(table, itemKey, image),
         finishBytesMax: platform.tuning?.finishBytesMax,
         outboxes: {
           fullness: (itemToken, rowToken) => this.database.jobs.feed.fullness(itemToken, rowToken),

@@ -111,6 +111,8 @@ export interface Tuning {
   /** See `FeedDriverOptions`. */
   readonly commandBytesMax?: number;
   readonly targetBytesMax?: number;
+  /** See `DictionaryBuilderOptions`. */
+  readonly sampleWrites?: number;
   /** See `createMachine`. */
   readonly finishBytesMax?: number;
 }

@@ -1,4 +1,6 @@
 import { BACKUP_MUTANTS } from "./backup-mutants.js";
+import { BULK_LOAD_MUTANTS } from "./bulk-load-mutants.js";
+import { COMPACT_ITEM_MUTANTS } from "./compact-item-mutants.js";
 import { DERIVED_DATA_MUTANTS } from "./derived-data-mutants.js";
 import { CACHE_MUTANTS } from "./cache-mutants.js";
 import { CAPACITY_MUTANTS } from "./capacity-mutants.js";
@@ -36,4 +38,6 @@ export const ALL_MUTANTS: readonly Mutant[] = [
   ...SPLIT_MUTANTS,
   ...VECTOR_MUTANTS,
   ...GLOBAL_MUTANTS,
+  ...BULK_LOAD_MUTANTS,
+  ...COMPACT_ITEM_MUTANTS,
 ].map((mutant) => ({ ...mutant, seed: KNOWN_SEEDS[mutant.name], test: KNOWN_TESTS[mutant.name] }));

@@ -66,6 +66,7 @@ const CASES: readonly (readonly [Simulation, seeds: number, work: Readonly<Recor
       leftBehind: 1 / 4,
     },
   ],
+  ["formats", 4, { "keys: rotations with a dictionary": 0 }],
   [
     "upgrade",
     30,

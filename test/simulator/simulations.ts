@@ -88,6 +88,13 @@ const TABLE = {
     hazards: { ...WITHOUT_STORE, damagedDisk: 0.1 },
   }),
   upgrade: aimed("an upgrade is finished while nodes crash, go back to the old build and join", upgrade),
+  formats: aimed(
+    "rows become compact after an upgrade, under indexes, transactions and key rotations",
+    upgrade,
+    transactions,
+    indexes,
+    keys,
+  ),
   splits: simulation(
     "partitions split under one to three other workloads",
     WORKLOADS.filter((one) => one !== vectors && one !== globalTables),

@@ -112,6 +112,8 @@ function makeEventful(run: Run): void {
   cluster.tunings.push(() => ({
     gossip,
     targetBytesMax: OUTBOX_BYTES,
+    // Tables get a dictionary after a few writes, so they have both compact rows and JSON (E11).
+    sampleWrites: 2,
     ...(random.next() < 0.4 && smallest),
   }));
   // Some small clusters behave like large ones from this size on (S19). Their links close after a moment.

@@ -78,6 +78,8 @@ export class SingleNode {
   readonly jobContext: JobContext;
   /** Log lines from jobs, each with its fields and `message`. */
   readonly logged: object[] = [];
+  /** The names of other nodes that lack the latest catalog. */
+  membersBehind: readonly string[] = [];
 
   constructor(
     options: {
@@ -118,6 +120,7 @@ export class SingleNode {
       vectors: this.vectors,
       changeRows,
       time: () => this.database.time,
+      onItem: (table, itemKey, image) => this.database.jobs.dictionaries.notice(table, itemKey, image),
       clock: this.clock,
       tables: this.tables,
       outboxes: {
@@ -160,6 +163,7 @@ export class SingleNode {
       newUuid: options.newUuid ?? randomUUID,
       coordinator: { nodeId: "single", startId: "7fffffff", bootCount: 1 },
       account: () => this.account,
+      keys: { secrets: this.secrets, membersBehind: async () => this.membersBehind },
       ...(options.config && { config: options.config }),
       ...(options.indexes && { indexes: options.indexes }),
       ...(options.lastRecovery && { lastRecovery: options.lastRecovery }),

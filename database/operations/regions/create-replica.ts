@@ -11,6 +11,7 @@ import type { LinkMembers } from "../../global/links.js";
 import { parseSharedRecord, senderOf, type SyncMembers } from "../../global/sync.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import { derivedDataOf } from "../../tables/derived-data.js";
+import { turnsDictionaryOff } from "../../tables/dictionary-tag.js";
 import {
   checkRecordSize,
   liveRegions,
@@ -88,7 +89,9 @@ export const createReplica: Operation<CreateReplicaRequest> = {
       );
     for (const { name } of liveRegions(record)) regions.links.require(name);
 
-    const table = await newTable(request, services);
+    const tag = request.Tags?.find(turnsDictionaryOff);
+    const { Tags: _others, ...definition } = request;
+    const table = await newTable({ ...definition, ...(tag && { Tags: [tag] }) }, services);
     const recovered = services.lastRecovery();
     const self = nextRegionId(table, recovered);
     const shared = mergeRecords(record, {

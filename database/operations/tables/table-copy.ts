@@ -1,12 +1,12 @@
 /** Defines a new table like an existing one, for a restore or a replica. */
 import type { BackedUpTable } from "../../backup/records/backup-record.js";
 import { secondaryIndexesOf, vectorIndexesOf, type GlobalIndex } from "../../tables/derived-data.js";
+import { turnsDictionaryOff } from "../../tables/dictionary-tag.js";
 import type { OnDemandThroughput, Throughput } from "../../tables/index-settings.js";
 import { usedAttributes, type BillingMode } from "../../tables/table-definition.js";
 import { describeIndexSchema, describeVectorSchema, tableKeySchema } from "../../tables/table-description.js";
 import type { OnDemandSpec, ProvisionedThroughput } from "../../validation/billing.js";
 import type { GlobalIndexSpec, IndexSpec } from "../../validation/index-spec.js";
-import { invalid } from "../../validation/problems.js";
 import { schemaAttributes } from "../../validation/table-spec.js";
 import type { VectorIndexSpec } from "../../validation/vector-spec.js";
 import type { CreateTableRequest } from "./create-table.js";
@@ -22,7 +22,10 @@ export interface RestoreRequest {
   readonly SSESpecificationOverride?: CreateTableRequest["SSESpecification"];
 }
 
-/** Returns the CreateTable request for a copy of `source`. It has no tags, TTL, stream, policy or deletion protection. */
+/**
+ * Returns the CreateTable request for a copy of `source`. It has no TTL, stream, policy or deletion protection, and no
+ * tag but `covey:dictionary`. Overrides must have passed `checkOverrides`.
+ */
 export function creationRequest(source: BackedUpTable, request: RestoreRequest): CreateTableRequest {
   const mode = request.BillingModeOverride ?? source.billingMode;
   /** The source's capacity settings apply only if its billing mode does. */
@@ -32,7 +35,9 @@ export function creationRequest(source: BackedUpTable, request: RestoreRequest):
   const global = (
     request.GlobalSecondaryIndexOverride ?? sourceIndexes.map((index) => describeIndexSchema(source, index))
   ).map((index) => ({ ...capacityOf(sourceIndexes.find(({ name }) => name === index.IndexName)), ...index }));
-  const local = localIndexesOf(source, request);
+  const local =
+    request.LocalSecondaryIndexOverride ??
+    source.localIndexes.map((index) => describeIndexSchema(source, index));
   const KeySchema = tableKeySchema(source);
   const vector =
     request.VectorIndexOverride ??
@@ -51,22 +56,14 @@ export function creationRequest(source: BackedUpTable, request: RestoreRequest):
     ...(local.length > 0 && { LocalSecondaryIndexes: local }),
     ...(global.length > 0 && { GlobalSecondaryIndexes: global }),
     ...(vector.length > 0 && { VectorIndexes: vector }),
+    ...(source.tags.some(turnsDictionaryOff) && { Tags: source.tags.filter(turnsDictionaryOff) }),
     BillingMode: mode,
     ...capacityOf(source),
     ...(provisioned && { ProvisionedThroughput: provisioned }),
-    ...(onDemand && { OnDemandThroughput: onDemand }),
+    ...(onDemand && mode === "PAY_PER_REQUEST" && { OnDemandThroughput: onDemand }),
     ...(encryption && { SSESpecification: encryption }),
     ...(source.tableClass !== undefined && { TableClass: source.tableClass }),
   };
-}
-
-/** A local index must be one of the source's, because only those keys are known to be valid in every item. */
-function localIndexesOf(source: BackedUpTable, request: RestoreRequest): readonly IndexSpec[] {
-  const indexes = request.LocalSecondaryIndexOverride;
-  for (const { IndexName: name, KeySchema: keys } of indexes ?? [])
-    if (!source.localIndexes.some(({ sort }) => sort.name === keys[1]?.AttributeName))
-      throw invalid(`Index ${name} does not match a local secondary index of the source table`);
-  return indexes ?? source.localIndexes.map((index) => describeIndexSchema(source, index));
 }
 
 function capacityMembers(

@@ -1,7 +1,18 @@
 /** Requests that are signed for another region of their table (G19). */
 import { expect, it, onTestFinished } from "vitest";
 import { SdkNode } from "../../support/sdk-node.js";
-import { ASIA, endOf, EU, Item, tableIn, TableName, untilOrdinary, US, withReplica } from "./two-regions.js";
+import {
+  ASIA,
+  endOf,
+  EU,
+  Item,
+  tableIn,
+  TableName,
+  untilOrdinary,
+  US,
+  withReplica,
+  withTable,
+} from "./two-regions.js";
 import { DynamoDB } from "@aws-sdk/client-dynamodb";
 import { allow, asAlice, TABLES } from "../../support/policies.js";
 
@@ -70,4 +81,12 @@ it("a replica's DeleteTable never deletes the table here, whether that replica i
   await untilOrdinary(regions, US, EU);
   expect(await deleteReplica()).toMatch(/^ResourceNotFound/);
   expect((await regions.run(US, "Scan", { TableName })).Items).toEqual([Item]);
+});
+
+it("a new replica inherits only the tag that turns the dictionary off", async () => {
+  const regions = await withTable();
+  const off = { Key: "covey:dictionary", Value: "off" };
+  await regions.run(US, "TagResource", { ResourceArn: arnIn(US), Tags: [...Tags, off] });
+  await regions.addReplica(TableName, US, EU);
+  expect(tableIn(regions, EU)!.tags).toEqual([off]);
 });

@@ -8,8 +8,11 @@ import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { headerValue } from "../../../access/signatures/claim.js";
 import { Verifier } from "../../../access/signatures/verifier.js";
+import { MalformedRecordError } from "../../../core/byte-writer.js";
 import { CoveyError } from "../../../core/errors.js";
 import { DEFAULT_ARN_SCOPE } from "../../../core/ids.js";
+import { expandItem } from "../../../core/items/compact-item.js";
+import { NameDictionary } from "../../../core/items/name-dictionary.js";
 import { signRequest } from "../../../core/signature.js";
 import { allow as allowing, ARN, IamNode, trust } from "../../access/iam/iam-node.js";
 import { ALICE, alice, allow, deny, policy, TABLES } from "../../support/policies.js";
@@ -173,6 +176,20 @@ export const ACCESS: Record<string, Target> = {
         return true;
       });
       return kinds.length > 0;
+    },
+  },
+  "compact-item": {
+    covers: ["core/items"],
+    seeds: () => ["\u0001\u0005a\u0002l\u0014$,\u0010\u0001\u0007b\0\u001c\u0006p\0\0\0"],
+    refusals: [],
+    run: (bytes) => {
+      try {
+        assert.ok(expandItem(bytes, new NameDictionary(["id"]), 4_096).length <= 4_096);
+        return true;
+      } catch (error) {
+        if (error instanceof MalformedRecordError) return false;
+        throw error;
+      }
     },
   },
   "iam-form": {

@@ -10,15 +10,16 @@ export const keys: WorkloadKind = {
   name: "keys",
   role: "operator",
   create: (run) => {
-    const counts = { rotations: 0 };
+    const counts = { rotations: 0, "rotations with a dictionary": 0 };
     const rotateAll = async (random: Random) =>
       await run.cluster.anyNode(random)?.call(async ({ tables, database: { jobs } }) => {
-        for (const { name } of tables.all().filter(({ keyring }) => keyring !== undefined)) {
+        for (const { name, keyring } of tables.all().filter(({ keyring }) => keyring !== undefined)) {
           await jobs.keyRotation.rotate(name);
           const { unreadable } = await jobs.keyRotation.reseal(name, undefined, Infinity);
           if (unreadable > 0)
             throw new InvariantViolation("E7", `${unreadable} rows of ${name} cannot be decrypted`);
           counts.rotations++;
+          if (keyring!.dictionaryOf(keyring!.currentId)) counts["rotations with a dictionary"]++;
         }
         return true;
       });

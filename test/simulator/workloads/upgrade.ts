@@ -4,14 +4,18 @@
  * faults end, the upgrade can be finished.
  */
 import { nextBetween, type Random } from "../../../core/random.js";
-import { CLUSTER_VERSIONS, THIS_BUILD, type Build } from "../../../core/version.js";
+import { CLUSTER_VERSION_0_2, CLUSTER_VERSIONS, type Build } from "../../../core/version.js";
 import { memberOf, type Topology } from "../../../ring/topology.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import type { SimulatedNode } from "../node.js";
 import type { Run, Workload, WorkloadKind } from "../workload.js";
+import { bulkLoads } from "./bulk-loads.js";
+import { globalTables } from "./global/global-tables.js";
+import { splits } from "./splits.js";
+import { vectors } from "./vectors/vectors.js";
 
-const NEXT = CLUSTER_VERSIONS.max + 1;
-const NEW_BUILD: Build = { release: "next", supported: { min: CLUSTER_VERSIONS.max, max: NEXT } };
+/** With one of these workloads, the upgrade leads to an imaginary next version instead of this build's newest. */
+const NEED_NEWEST = [splits, globalTables, vectors, bulkLoads].map(({ name }) => name);
 const NODES_MAX = 6;
 
 export const upgrade: WorkloadKind = {
@@ -30,11 +34,20 @@ export const upgrade: WorkloadKind = {
 class Upgrade implements Workload {
   readonly counts = { rollbacks: 0, "refused starts": 0, "finished amid faults": 0 };
   readonly #run: Run;
+  readonly #next: number;
+  readonly #oldBuild: Build;
+  readonly #newBuild: Build;
   /** The nodes that have run the new build at some time. */
   readonly #upgraded = new Set<SimulatedNode>();
 
   constructor(run: Run) {
     this.#run = run;
+    const { min, max } = CLUSTER_VERSIONS;
+    const old = run.plan.workloads.some((name) => NEED_NEWEST.includes(name)) ? max : min;
+    this.#next = old + 1;
+    this.#oldBuild = { release: "old", supported: { min, max: old } };
+    this.#newBuild = { release: "next", supported: { min: old, max: this.#next } };
+    for (const one of [run.cluster, ...run.cluster.nodes]) one.build = this.#oldBuild;
   }
 
   async setUp(): Promise<void> {
@@ -46,61 +59,67 @@ class Upgrade implements Workload {
     await this.#run.clients({ name: "upgrade operator", pauseMs: 1_500, signal }, (random) =>
       this.#operate(random),
     );
-    this.counts["finished amid faults"] = Number(cluster.newest.clusterVersion === NEXT);
-    cluster.build = NEW_BUILD;
+    this.counts["finished amid faults"] = Number(cluster.newest.clusterVersion === this.#next);
+    cluster.build = this.#newBuild;
     for (const node of cluster.present)
-      if (node.build !== NEW_BUILD) this.#restart(world.random, node, NEW_BUILD);
+      if (node.build !== this.#newBuild) this.#restart(world.random, node, this.#newBuild);
     await this.#run.retry("the upgrade is finished", async () => {
       await this.#finish(world.random);
-      return cluster.newest.clusterVersion === NEXT;
+      return cluster.newest.clusterVersion === this.#next;
     });
   }
 
   check(): Promise<void> {
     const { cluster } = this.#run;
     return cluster.until("all nodes have the new version", () =>
-      cluster.present.every(({ identity }) => identity!.version?.current === NEXT),
+      cluster.present.every(({ identity }) => identity!.version?.current === this.#next),
     );
   }
 
   async #operate(random: Random): Promise<void> {
     const { cluster, world } = this.#run;
     for (const node of cluster.present)
-      if (node.build !== NEW_BUILD && random.next() < 0.7) this.#restart(random, node, NEW_BUILD);
+      if (node.build !== this.#newBuild && random.next() < 0.7) this.#restart(random, node, this.#newBuild);
     await world.sleep(nextBetween(random, 300, 1_500));
     this.#run.start(this.#finish(random));
     // Interfere while the steps of the upgrade are under way.
     await world.sleep(nextBetween(random, 0, 200));
     const dice = random.next();
     const victim = cluster.anyNode(random);
-    if (dice < 0.6 && victim !== undefined) this.#restart(random, victim, THIS_BUILD);
+    if (dice < 0.6 && victim !== undefined) this.#restart(random, victim, this.#oldBuild);
     else if (dice < 0.85 && cluster.nodes.length < NODES_MAX)
-      this.#restart(random, cluster.add(), random.next() < 0.6 ? THIS_BUILD : NEW_BUILD);
+      this.#restart(random, cluster.add(), random.next() < 0.6 ? this.#oldBuild : this.#newBuild);
   }
 
   async #finish(random: Random): Promise<void> {
-    await this.#run.cluster.anyNode(random)?.call(({ services }) => services.admin.finishUpgrade(NEXT));
+    const { cluster } = this.#run;
+    await cluster.anyNode(random)?.call(({ services, tables }) => {
+      const hasNames = tables.all().some(({ keyring }) => keyring?.dictionaryOf(keyring.ids.at(-1)!));
+      if (hasNames && cluster.newest.clusterVersion < CLUSTER_VERSION_0_2)
+        throw new InvariantViolation("S28", "a table has a dictionary before the upgrade is finished");
+      return services.admin.finishUpgrade(this.#next);
+    });
   }
 
   #restart(random: Random, node: SimulatedNode, build: Build): void {
     this.#run.cluster.log(`${node.name} restarts with ${build.release}`);
     this.#run.nemesis.crash(node, { powerCut: false, awayMs: nextBetween(random, 1, 300) });
     node.build = build;
-    if (build === NEW_BUILD) this.#upgraded.add(node);
-    else this.counts[node.identity?.version?.minimum === NEXT ? "refused starts" : "rollbacks"]++;
+    if (build === this.#newBuild) this.#upgraded.add(node);
+    else this.counts[node.identity?.version?.minimum === this.#next ? "refused starts" : "rollbacks"]++;
   }
 
   #checkMembers(topology: Topology): void {
-    if (topology.clusterVersion < NEXT) return;
+    if (topology.clusterVersion < this.#next) return;
     for (const node of this.#run.cluster.present) {
       const { identity, nodeId, storeId } = node;
       if (memberOf(topology, nodeId) === undefined || topology.fenced.includes(storeId)) continue;
       // A member without a stored version has not started to serve. It was admitted with the build that it asked with.
       const isSafe =
-        identity!.version === undefined ? this.#upgraded.has(node) : identity!.version.minimum >= NEXT;
-      if (!isSafe || (node.isUp && identity!.build !== NEW_BUILD))
+        identity!.version === undefined ? this.#upgraded.has(node) : identity!.version.minimum >= this.#next;
+      if (!isSafe || (node.isUp && identity!.build !== this.#newBuild))
         this.#run.world.fail(
-          new InvariantViolation("S29", `${nodeId} can run the old build at version ${NEXT}`),
+          new InvariantViolation("S29", `${nodeId} can run the old build at version ${this.#next}`),
         );
     }
   }

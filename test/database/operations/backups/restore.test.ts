@@ -49,6 +49,15 @@ async function restore(node: LoadingNode, request: object = LATEST, operation = 
 const pinsOf = ({ group }: LoadingNode) => group.list("archive/pin/restore");
 
 describe("a restore to a point in time", () => {
+  it("keeps the tag that turns the dictionary off", async () => {
+    const node = await withSource();
+    const Tags = [{ Key: "covey:dictionary", Value: "off" }];
+    const { Table } = await node.run("DescribeTable", { TableName: "Source" });
+    await node.call("TagResource", { ResourceArn: Table.TableArn, Tags });
+    await restore(node);
+    expect(node.tables.usable("Copy").tags).toEqual(Tags);
+  });
+
   it("recreates the items and indexes of that time, with new encryption keys and without tags or stream", async () => {
     const node = await withSource();
     await runFor(node.clock, 3_000);
