@@ -1,27 +1,28 @@
 /**
  * Compares two builds of Covey. It starts a cluster of each and alternates the same load between them.
  *
- *     node dist/bench/compare.js --with OTHER/dist [--rounds 12] [--warm-up 12] [the options in README.md]
+ *     node dist/bench/compare.js --with OTHER/dist [--rounds 12] [--warm-up 20] [the options in README.md]
  */
 import { writeFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { BenchCluster, FULL_SECURITY, OWN_BUILD } from "./cluster/bench-cluster.js";
 import { withServers } from "./cluster/with-servers.js";
-import { contest, resultText, type Result } from "./comparison/contest.js";
-import { compareWindows } from "./comparison/summary.js";
+import { contest } from "./comparison/contest.js";
+import { coveyRival } from "./comparison/rivals.js";
+import { resultText, type Result } from "./comparison/summary.js";
 import { describeMachine } from "./machine.js";
-import { operationsOf, parseOptions, UsageError } from "./options.js";
+import { loadsOf, operationsOf, parseOptions, UsageError } from "./options.js";
 
 const options = parseOptions(process.argv.slice(2), {
-  flags: ["with", "protocols", "rounds", "warm-up"],
+  flags: ["nodes", "with", "protocols", "rounds", "warm-up"],
   defaults: { protocols: "http", operations: "PutItem,GetItemEventual" },
 });
 if (options.otherBuild === undefined)
   throw new UsageError("--with DIRECTORY is required: the dist folder of the other build");
 process.env["COVEY_DURABILITY"] = options.durability;
 const builds = [OWN_BUILD, pathToFileURL(`${resolve(options.otherBuild)}/`)];
-const results: Result[] = [];
+const results: (Result & { nodes: number })[] = [];
 console.log("ratio: this build over the other one; median of the rounds (quartiles)");
 for (const nodes of options.nodes) {
   // Start both clusters concurrently, because a cluster that starts first uses a few percent more CPU, regardless of
@@ -31,10 +32,10 @@ for (const nodes of options.nodes) {
   );
   await withServers(starting, async (clusters) => {
     await Promise.all(clusters.map((cluster) => cluster.fill(options.items, operationsOf(options))));
-    for await (const { load, windows } of contest(clusters, options)) {
-      const result = { nodes, ...load, ...compareWindows(windows[0]!, windows[1]!) };
-      results.push(result);
-      console.log(resultText(result, "this", "other"));
+    const servers = clusters.map((cluster, i) => coveyRival(i === 0 ? "this" : "other", cluster));
+    for await (const { result } of contest(servers, loadsOf(options), options)) {
+      results.push({ nodes, ...result });
+      console.log(resultText(result, nodes));
     }
   });
 }

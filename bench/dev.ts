@@ -1,13 +1,14 @@
 /**
- * Compares `covey dev --memory` with dynalite in what matters to a test suite: the time from launch to the first table,
- * memory at rest, creating, using and deleting a table, and removing all tables. They take turns. Linux only.
+ * Compares `covey dev --memory` with dynalite in what matters to a test suite: the time and CPU from launch to the first
+ * table, memory at rest, creating, using and deleting a table, and removing all tables. They take turns. Linux only.
  *
- *     node dist/bench/dev.js [--rounds 10] [--tables 100]
+ *     node dist/bench/dev.js [--rounds 10] [--tables 100] [--with OTHER/dist]
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { Agent, request, type IncomingMessage } from "node:http";
 import { createRequire } from "node:module";
+import { resolve } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
@@ -15,10 +16,14 @@ import { parseArgs } from "node:util";
 import { table } from "../cli/format.js";
 import { freePlacement } from "../test/support/free-placement.js";
 import { median } from "./load/quantile.js";
-import { memoryOf } from "./profile/process-use.js";
+import { cpuMicrosecondsOf, memoryOf } from "./profile/process-use.js";
 
 const { values } = parseArgs({
-  options: { rounds: { type: "string", default: "10" }, tables: { type: "string", default: "100" } },
+  options: {
+    rounds: { type: "string", default: "10" },
+    tables: { type: "string", default: "100" },
+    with: { type: "string" },
+  },
 });
 
 const COVEY = fileURLToPath(new URL("../covey/covey.cjs", import.meta.url));
@@ -32,18 +37,26 @@ const HEADERS = {
   authorization:
     "AWS4-HMAC-SHA256 Credential=a/20260101/us-east-1/dynamodb/aws4_request, SignedHeaders=host, Signature=0",
 };
-const MEASURES = ["launch to first table, ms", "memory at rest, MiB", "create, use, delete, ms", "reset, ms"];
+const MEASURES = [
+  "launch to first table, ms",
+  "CPU to first table, ms",
+  "memory at rest, MiB",
+  "create, use, delete, ms",
+  "reset, ms",
+];
 
 /** The `covey` command has V8 flags in its first line, and `startCovey` runs the same program without them. */
-const SERVERS = {
+const SERVERS: Record<string, readonly [string, ...string[]]> = {
   "covey dev": [COVEY, "dev", "--memory"],
   startCovey: [process.execPath, COVEY, "dev", "--memory"],
+  ...(values.with !== undefined && {
+    "other covey dev": [resolve(values.with, "covey/covey.cjs"), "dev", "--memory"],
+  }),
   dynalite: [process.execPath, DYNALITE, "--createTableMs", "0", "--deleteTableMs", "0"],
-} as const;
-type Server = keyof typeof SERVERS;
+};
 
 const agent = new Agent({ keepAlive: true });
-const results = new Map(Object.keys(SERVERS).map((server) => [server as Server, [] as number[][]]));
+const results = new Map(Object.keys(SERVERS).map((server) => [server, [] as number[][]]));
 // The first round fills the code cache, and is not counted.
 for (let round = 0; round <= Number(values.rounds); round++) {
   for (const [server, rounds] of results) {
@@ -59,19 +72,22 @@ const rows = MEASURES.map((name, i) => {
 console.log(table([[`median of ${values.rounds}`, ...results.keys()], ...rows]));
 
 /** Launches the server once, and returns the stats in the order of `MEASURES`. */
-async function measure(server: Server): Promise<number[]> {
+async function measure(server: string): Promise<number[]> {
   const { httpPort: port, adminPort } = await freePlacement("", 1);
   const isCovey = server !== "dynalite";
-  const [program, ...args] = SERVERS[server];
+  const [program, ...args] = SERVERS[server]!;
   const ports = ["--port", String(port), ...(isCovey ? ["--admin-port", String(adminPort)] : [])];
+  // With this variable, Node.js 20 parses certificates as it starts. That slows both servers and flatters the ratio.
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
   const launchedMs = performance.now();
-  const child = spawn(program, [...args, ...ports], { stdio: ["ignore", "pipe", "inherit"] });
+  const child = spawn(program, [...args, ...ports], { env, stdio: ["ignore", "pipe", "inherit"] });
   const exited = once(child, "exit");
   try {
     // Both print their first line when they are ready.
     await Promise.race([once(child.stdout, "data"), exited]);
     await createTable(port, "first");
     const launchMs = performance.now() - launchedMs;
+    const cpuMs = cpuMicrosecondsOf([child.pid!]) / 1_000;
     await sleep(REST_MS);
     const { residentMib } = memoryOf(child.pid!);
     const cycles: number[] = [];
@@ -81,7 +97,7 @@ async function measure(server: Server): Promise<number[]> {
       for (let n = 0; n < TABLES_PER_RESET; n++) await fillTable(port, `table-${n}`);
       resets.push(await timed(() => (isCovey ? post(adminPort, "/dev/reset") : deleteAll(port))));
     }
-    return [launchMs, residentMib, median(cycles), median(resets)];
+    return [launchMs, cpuMs, residentMib, median(cycles), median(resets)];
   } finally {
     child.kill();
     await exited;

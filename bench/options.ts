@@ -28,9 +28,16 @@ const SPECIAL_FLAGS = [
   "etcd",
   "rounds",
   "warm-up",
-  "svg",
+  "nodes",
+  "parts",
+  "endpoint",
+  "endpoint-pids",
+  "from",
   "docs",
 ] as const;
+export const PARTS = ["put", "latency", "ycsb3", "ycsb1", "sizing"] as const;
+export type Part = (typeof PARTS)[number];
+const PROCESS_ID_MAX = 2 ** 22;
 const DURABILITIES = ["fsync", "os"] as const;
 
 export interface BenchOptions {
@@ -48,17 +55,20 @@ export interface BenchOptions {
   readonly items: number;
   /** Whether the nodes use TLS and verify signatures. They always encrypt at rest. */
   readonly isSecure: boolean;
-  /**
-   * Number of windows that each server runs per load in a comparison. `warmUpRounds` extra rounds run before the first
-   * load.
-   */
-  readonly rounds: number;
+  /** Number of windows that each server runs per load in a comparison. Omit for each load's default. */
+  readonly rounds?: number;
+  /** The most windows that a server gets to warm up for one operation. */
   readonly warmUpRounds: number;
+  readonly parts: readonly Part[];
+  /** The URL of another DynamoDB endpoint to compare with, and its processes on this machine. */
+  readonly endpoint?: string;
+  readonly endpointProcessIds: readonly number[];
   /** The `dist` folder to compare with. */
   readonly otherBuild?: string;
   readonly etcdProgram: string;
-  readonly svgFile?: string;
-  /** Whether to write the results to `docs/performance.md`. */
+  /** Saved results to use instead of measuring. */
+  readonly savedFile?: string;
+  /** Whether to write the results to the documents. */
   readonly updatesDocs: boolean;
   readonly durability: (typeof DURABILITIES)[number];
   /**
@@ -85,11 +95,11 @@ export interface Load {
 /** The flags and defaults specific to one benchmark program. */
 interface Program {
   readonly flags: readonly (typeof SPECIAL_FLAGS)[number][];
-  readonly defaults: { protocols: string; operations: string; items?: string };
+  readonly defaults: { protocols: string; operations: string; items?: string; rates?: string };
 }
 
 const MAIN: Program = {
-  flags: ["quick", "profile", "protocols"],
+  flags: ["nodes", "quick", "profile", "protocols"],
   defaults: { protocols: "http,grpc", operations: "PutItem,GetItemEventual,GetItemStrong,Query" },
 };
 
@@ -104,7 +114,7 @@ export function parseOptions(args: readonly string[], { flags, defaults }: Progr
   if (foreign !== undefined) throw new UsageError(`--${foreign} is not an option of this program`);
   const values = {
     connections: String(CONNECTIONS),
-    rounds: "12",
+    nodes: "1,3",
     items: String(ITEM_COUNT),
     ...defaults,
     ...given,
@@ -116,6 +126,7 @@ export function parseOptions(args: readonly string[], { flags, defaults }: Progr
   const multiple = hasYcsb ? GROUP_RECORDS : ITEMS_PER_KEY;
   if (items % multiple !== 0) throw new UsageError(`--items: ${items} is not a multiple of ${multiple}`);
   if (hasYcsb && protocols.includes("grpc")) throw new UsageError("YCSB's workloads need --protocols http");
+  const pids = values["endpoint-pids"];
   const hasOnlyRates = given.rates !== undefined && given.connections === undefined;
   return {
     nodes: wholeNumbers("--nodes", values.nodes, NODES_MAX),
@@ -127,12 +138,15 @@ export function parseOptions(args: readonly string[], { flags, defaults }: Progr
     keys: nameOf("--keys", values.keys, DISTRIBUTIONS),
     items,
     isSecure: values.secure,
-    rounds: wholeNumber("--rounds", values.rounds, ROUNDS_MAX),
-    warmUpRounds: wholeNumber("--warm-up", values["warm-up"] ?? "12", ROUNDS_MAX),
+    ...(values.rounds !== undefined && { rounds: wholeNumber("--rounds", values.rounds, ROUNDS_MAX) }),
+    warmUpRounds: wholeNumber("--warm-up", values["warm-up"] ?? "20", ROUNDS_MAX),
+    parts: values.parts === undefined ? PARTS : namesOf("--parts", values.parts, PARTS),
+    ...(values.endpoint !== undefined && { endpoint: values.endpoint }),
+    endpointProcessIds: pids === undefined ? [] : wholeNumbers("--endpoint-pids", pids, PROCESS_ID_MAX),
     etcdProgram: values.etcd ?? "etcd",
     updatesDocs: values.docs ?? false,
     ...(values.with !== undefined && { otherBuild: values.with }),
-    ...(values.svg !== undefined && { svgFile: values.svg }),
+    ...(values.from !== undefined && { savedFile: values.from }),
     durability: nameOf("--durability", values.durability, DURABILITIES),
     firstWarmUpMs: values.quick ? 10_000 : 20_000,
     warmUpMs: values.quick ? 2_000 : 5_000,
@@ -169,7 +183,7 @@ function parseFlags(args: readonly string[]) {
       args: [...args],
       options: {
         quick: { type: "boolean" },
-        nodes: { type: "string", default: "1,3" },
+        nodes: { type: "string" },
         protocols: { type: "string" },
         operations: { type: "string" },
         connections: { type: "string" },
@@ -177,7 +191,10 @@ function parseFlags(args: readonly string[]) {
         with: { type: "string" },
         rounds: { type: "string" },
         "warm-up": { type: "string" },
-        svg: { type: "string" },
+        parts: { type: "string" },
+        endpoint: { type: "string" },
+        "endpoint-pids": { type: "string" },
+        from: { type: "string" },
         docs: { type: "boolean" },
         keys: { type: "string", default: "zipfian" },
         items: { type: "string" },

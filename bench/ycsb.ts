@@ -1,82 +1,55 @@
 /**
- * Runs YCSB's workloads on one node beside dynalite, and on three nodes beside three etcd members, in alternating windows.
- * `docs/performance.md` describes the method.
+ * The published benchmark: Covey beside etcd, dynalite, another build and any DynamoDB endpoint. `docs/performance.md`
+ * describes the method, and `README.md` the options.
  *
- *     node dist/bench/ycsb.js [--etcd PROGRAM] [--rounds 12] [--warm-up 12] [--svg FILE] [--docs] [the options in README.md]
+ *     node dist/bench/ycsb.js [--parts put,latency,ycsb3,ycsb1,sizing] [--with OTHER/dist] [--endpoint URL] [--docs]
  */
-import { readFile, writeFile } from "node:fs/promises";
-import { BenchCluster, FULL_SECURITY } from "./cluster/bench-cluster.js";
 import { withServers } from "./cluster/with-servers.js";
-import { chartOf } from "./comparison/chart.js";
-import { contest, resultText, type Result, type Rival } from "./comparison/contest.js";
-import { resultsMarkdown, withResults, type Run } from "./comparison/document.js";
-import { startDynalite } from "./comparison/dynalite-process.js";
-import { etcdName, startEtcd } from "./comparison/etcd-cluster.js";
-import { compareWindows } from "./comparison/summary.js";
+import { contest } from "./comparison/contest.js";
+import { sectionOf } from "./comparison/document.js";
+import { stagesOf, type Run, type Stage } from "./comparison/plan.js";
+import { publish, readRuns, writeRuns } from "./comparison/publish.js";
+import { fill, startRivals } from "./comparison/rivals.js";
+import { resultText, type Result } from "./comparison/summary.js";
 import { describeMachine } from "./machine.js";
-import { operationsOf, parseOptions, UsageError } from "./options.js";
-import { fillRecords } from "./ycsb/dynamodb-store.js";
-import { EtcdStore } from "./ycsb/etcd-store.js";
-import { isYcsb, YCSB_NAMES } from "./ycsb/workloads.js";
-
-const DOCS = new URL("../../docs/", import.meta.url);
+import { parseOptions } from "./options.js";
 
 const options = parseOptions(process.argv.slice(2), {
-  flags: ["etcd", "rounds", "warm-up", "svg", "docs"],
+  flags: ["parts", "etcd", "with", "endpoint", "endpoint-pids", "rounds", "warm-up", "from", "docs"],
   // Load comes last, because it makes a faster server's table larger.
-  defaults: { protocols: "http", operations: "A,B,C,D,E,F,Load", items: "20000" },
+  defaults: {
+    protocols: "http",
+    operations: "A,B,C,D,E,F,Load",
+    items: "20000",
+    rates: "500,1000,2000,3000,4000",
+  },
 });
-const { items, keys, durability, isSecure, rounds, etcdProgram } = options;
-if (!operationsOf(options).every(isYcsb))
-  throw new UsageError(`--operations: choose among ${YCSB_NAMES.join(", ")}`);
+const { items, durability } = options;
 process.env["COVEY_DURABILITY"] = durability;
-const rivals = options.nodes.map((nodes) => (nodes === 1 ? "dynalite" : etcdName(etcdProgram)));
+const machine = describeMachine();
 const runs: Run[] = [];
-for (const [i, nodes] of options.nodes.entries()) runs.push(await compare(nodes, rivals[i]!));
+if (options.savedFile === undefined) for (const stage of stagesOf(options)) await measure(stage);
+else await keep(await readRuns(options.savedFile));
+for (const run of runs) console.log(`\n${sectionOf(run)}`);
 
-console.log(`\n${resultsMarkdown(runs)}`);
-if (options.jsonFile !== undefined) await writeFile(options.jsonFile, jsonOf(runs));
-if (options.svgFile !== undefined) await writeFile(options.svgFile, chartOf(runs));
-if (options.updatesDocs) await updateDocs();
-
-async function compare(nodes: number, rival: string): Promise<Run> {
-  const machine = describeMachine();
-  const results: Result[] = [];
-  const starting: Promise<Rival>[] = [
-    BenchCluster.start({ nodes, nodeFlags: [], ...(isSecure && { security: FULL_SECURITY }) }),
-    nodes === 1 ? startDynalite() : startEtcd(etcdProgram, nodes),
-  ];
-  await withServers(starting, async (servers) => {
-    await Promise.all(servers.map(fill));
-    for await (const { load, windows } of contest(servers, options)) {
-      const result = { nodes, ...load, ...compareWindows(windows[0]!, windows[1]!) };
+function measure(stage: Stage): Promise<void> {
+  const { nodes, isSecure, keys, loads } = stage;
+  return withServers(startRivals(stage, options), async (servers) => {
+    await Promise.all(servers.map((server) => fill(server, loads, items)));
+    const results: Result[] = [];
+    for await (const { load, result } of contest(servers, loads, { ...options, keys })) {
+      console.log(resultText(result, nodes));
       results.push(result);
-      console.log(resultText(result, "Covey", rival));
+      const { part } = load;
+      if (load === loads.findLast((other) => other.part === part))
+        await keep([{ part, machine, items, keys, durability, isSecure, results: results.splice(0) }]);
     }
   });
-  return { nodes, rival, machine, items, keys, durability, isSecure, rounds, results };
 }
 
-async function fill(server: Rival): Promise<void> {
-  if (server.etcdAddresses === undefined)
-    return fillRecords(server.httpAddresses, items, (await server.access?.()) ?? {});
-  const store = new EtcdStore(server.etcdAddresses);
-  await store.fill(items).finally(() => store.close());
-}
-
-/** Replaces the published results of the cluster sizes that were measured, and keeps the others. */
-async function updateDocs(): Promise<void> {
-  const [json, page] = [new URL("performance.json", DOCS), new URL("performance.md", DOCS)];
-  const published = JSON.parse(await readFile(json, "utf8")) as Run[];
-  const all = [...published.filter(({ nodes }) => !options.nodes.includes(nodes)), ...runs];
-  all.sort((a, b) => a.nodes - b.nodes);
-  await writeFile(json, jsonOf(all));
-  await writeFile(new URL("performance.svg", DOCS), chartOf(all));
-  await writeFile(page, withResults(await readFile(page, "utf8"), resultsMarkdown(all)));
-}
-
-function jsonOf(all: readonly Run[]): string {
-  const rounded = (_: string, value: unknown) =>
-    typeof value === "number" ? Number(value.toFixed(3)) : value;
-  return `${JSON.stringify(all, rounded, 2)}\n`;
+/** Saves each part as soon as it is done, so that a later failure does not lose it. */
+async function keep(done: readonly Run[]): Promise<void> {
+  runs.push(...done);
+  if (options.jsonFile !== undefined) await writeRuns(options.jsonFile, runs);
+  if (options.updatesDocs) await publish(done, new URL("../../", import.meta.url));
 }

@@ -84,6 +84,10 @@ export class BenchCluster {
     return this.#started.map((i) => new URL(this.#nodes.admin[i]!).host);
   }
 
+  dataDirectory(i: number): string {
+    return this.#nodes.dataDirectory(i);
+  }
+
   get processIds(): number[] {
     return this.#started.map((i) => this.#nodes.pid(i));
   }

@@ -9,10 +9,15 @@ export async function withServers<Server extends { stop(): Promise<void> }, T>(
 ): Promise<T> {
   let stopping: Promise<unknown> | undefined;
   const stop = () =>
-    (stopping ??= Promise.allSettled(starting).then((starts) =>
-      Promise.all(starts.filter((start) => start.status === "fulfilled").map(({ value }) => value.stop())),
-    ));
-  const onSignal = () => void stop().finally(() => process.exit(EXIT_INTERRUPTED));
+    (stopping ??= Promise.allSettled(starting).then(async (starts) => {
+      const stops = starts.filter((start) => start.status === "fulfilled").map(({ value }) => value.stop());
+      await Promise.allSettled(stops); // One that fails must not end the program before the others have stopped.
+      await Promise.all(stops);
+    }));
+  const onSignal = () =>
+    void stop()
+      .catch(console.error)
+      .finally(() => process.exit(EXIT_INTERRUPTED));
   for (const signal of SIGNALS) process.on(signal, onSignal);
   try {
     return await work(await Promise.all(starting));

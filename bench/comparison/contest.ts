@@ -1,98 +1,140 @@
-/**
- * Runs the loads given on the command line against several servers in alternating windows, and formats the comparisons.
- */
+/** Warms several servers up, and runs loads against them in alternating windows. */
 import { randomInt } from "node:crypto";
 import { alternatingWindows } from "../cluster/side-by-side.js";
-import type { Metered, Side, Window } from "../cluster/window.js";
+import { trafficPerOperation, type Traffic } from "../cluster/traffic.js";
+import type { Metered, Side } from "../cluster/window.js";
 import { LoadProcess } from "../load/load-process.js";
 import type { Access } from "../load/load.js";
-import { loadName, loadsOf, type BenchOptions, type Load } from "../options.js";
-import { tableLines } from "../report.js";
-import { ratioText, type Comparison, type Summary } from "./summary.js";
+import { CONNECTIONS, type BenchOptions, type Load } from "../options.js";
+import { summarize, type Result } from "./summary.js";
+import { warmUp, type WarmUp } from "./warm-up.js";
 
+const ROUNDS = 12;
 const WINDOW_MS = 700;
 const RATE_WINDOW_MS = 2_000;
-const WARM_UP_CONNECTIONS = 64;
+/** A new process gets cheaper slowly and for long, so it is watched for longer. Later loads share most of its code. */
+const FIRST_WARM_UP = { windowMs: 2_000, span: 4 };
+const LATER_WARM_UP = { windowMs: WINDOW_MS, span: 3 };
 
-export interface Contender extends Metered {
+/** A server in a contest. Its CPU time stays 0 if it is unknown. */
+export interface Rival extends Metered {
+  readonly name: string;
   readonly httpAddresses: readonly string[];
   readonly grpcAddresses: readonly string[];
   /** Present only for etcd, which gets its own protocol whatever the load asks for. */
   readonly etcdAddresses?: readonly string[];
+  /** The table for all loads. Omit for each load's own. */
+  readonly table?: string;
   access?(): Promise<Access>;
-}
-
-export interface Rival extends Contender {
+  traffic?(): Promise<Traffic>;
   stop(): Promise<void>;
 }
 
-/**
- * Yields each load with its windows, indexed by server and then by round. Rejects if an operation fails or a response
- * is wrong.
- */
-export async function* contest(servers: readonly Contender[], options: BenchOptions) {
-  const run = (load: Load, rounds: number) => runRounds(servers, load, { ...options, rounds });
-  const warm = new Set<string>();
-  for (const load of loadsOf(options)) {
-    const { protocol, operation } = load;
-    if (!warm.has(protocol + operation)) {
-      // Warm up at full load, because V8 optimizes by call count, not by elapsed time.
-      const rounds = Math.ceil(options.warmUpRounds / (warm.size === 0 ? 1 : 3));
-      await run({ protocol, operation, connections: WARM_UP_CONNECTIONS }, rounds);
-      warm.add(protocol + operation);
-    }
-    yield { load, windows: await run(load, options.rounds) };
-  }
+export interface TimedLoad extends Load {
+  /** Applies unless the command line gives a number. */
+  readonly rounds?: number;
+  readonly windowMs?: number;
 }
 
-async function runRounds(
-  servers: readonly Contender[],
-  { protocol, operation, connections, rate }: Load,
-  { items, keys, rounds }: BenchOptions,
-): Promise<Window[][]> {
-  // Use a new seed. Repeating the warm-up's keys would make every read a cache hit.
-  const workload = { operation, workers: connections, rate, items, keys, seed: randomInt(2 ** 31) };
-  const sides: (Side & { load: LoadProcess })[] = [];
+/** Yields each load with its result. Rejects if an operation fails or a response is wrong. */
+export async function* contest<L extends TimedLoad>(
+  servers: readonly Rival[],
+  loads: readonly L[],
+  options: BenchOptions,
+) {
+  const clients = new Clients(servers, options);
+  const warmUps = new Map<string, WarmUp[]>();
   try {
-    for (const cluster of servers) {
-      const { httpAddresses, grpcAddresses, etcdAddresses } = cluster;
-      const addresses = etcdAddresses ?? (protocol === "http" ? httpAddresses : grpcAddresses);
-      const load = { ...workload, ...(await cluster.access?.()), addresses };
-      sides.push({ cluster, load: await LoadProcess.start(etcdAddresses ? "etcd" : protocol, load) });
+    for (const load of loads) {
+      const { protocol, operation } = load;
+      const key = protocol + operation;
+      if (!warmUps.has(key)) {
+        // Warm up at full load, because V8 optimizes by call count, not by elapsed time.
+        const sides = await clients.sidesFor({ protocol, operation, connections: CONNECTIONS });
+        const pace = warmUps.size === 0 ? FIRST_WARM_UP : LATER_WARM_UP;
+        warmUps.set(key, await warmUp(sides, { ...pace, roundsMax: options.warmUpRounds }));
+      }
+      const rounds = options.rounds ?? load.rounds ?? ROUNDS;
+      const result = await measure(await clients.sidesFor(load), { ...load, rounds }, warmUps.get(key)!);
+      await clients.verify();
+      yield { load, result };
     }
-    await alternatingWindows(sides, 1, WINDOW_MS / 2); // Warm up the new load generators.
-    const windows = await alternatingWindows(sides, rounds, rate === undefined ? WINDOW_MS : RATE_WINDOW_MS);
-    await Promise.all(sides.map(({ load }) => load.verify()));
-    return windows;
   } finally {
-    for (const { load } of sides) await load.stop();
+    await clients.stop();
   }
 }
 
-export type Result = Load & Comparison & { readonly nodes: number };
+type RivalSide = Side & { readonly cluster: Rival };
 
-/** Formats a title and a table with one row per server and one row of ratios. */
-export function resultText(result: Result, ownName: string, otherName: string): string {
-  const { throughput, cpu, p50, p99 } = result.ratios;
-  const rows = [
-    ["", "ops/s", "CPU µs/op", "p50 ms", "p99 ms", "cores", "client µs/op", "other cores", "steal"],
-    [ownName, ...cellsOf(result.own)],
-    [otherName, ...cellsOf(result.other)],
-    ["ratio", ...[throughput, cpu, p50, p99].map(ratioText), "", "", "", ""],
-  ];
-  const nodes = result.nodes === 1 ? "1 node" : `${result.nodes} nodes`;
-  return ["", `${loadName(result)}, ${nodes}, ${result.protocol}`, ...tableLines(rows, 1)].join("\n");
+async function measure(
+  sides: readonly RivalSide[],
+  load: TimedLoad & { readonly rounds: number },
+  warmUps: readonly WarmUp[],
+): Promise<Result> {
+  const { rate, rounds, windowMs = rate === undefined ? WINDOW_MS : RATE_WINDOW_MS } = load;
+  await alternatingWindows(sides, 1, WINDOW_MS / 2); // Wake the sides that have waited for the others.
+  // The disk counts the writes of all processes, so traffic is known only for a server that runs alone.
+  const alone = sides.length === 1 ? sides[0]!.cluster : undefined;
+  const before = await alone?.traffic?.();
+  const windows = await alternatingWindows(sides, rounds, windowMs);
+  const after = await alone?.traffic?.();
+  const operations = windows[0]!.reduce((sum, window) => sum + window.operations, 0);
+  return {
+    ...load,
+    ...(before && after && { traffic: trafficPerOperation(before, after, operations) }),
+    servers: summarize(windows).map((summary, i) => ({
+      name: sides[i]!.cluster.name,
+      warmUp: warmUps[i]!,
+      ...summary,
+    })),
+  };
 }
 
-function cellsOf(summary: Summary): string[] {
-  return [
-    summary.operationsPerSecond.toFixed(),
-    summary.serverCpuMicroseconds.toFixed(1),
-    summary.latencyMs.p50.toFixed(2),
-    summary.latencyMs.p99.toFixed(2),
-    summary.serverCores.toFixed(2),
-    summary.clientCpuMicroseconds.toFixed(1),
-    summary.otherCores.toFixed(2),
-    summary.stolenCores.toFixed(2),
-  ];
+/** One load generator for each server. They are kept as long as only the rate changes, because they need warming too. */
+class Clients {
+  readonly #servers: readonly Rival[];
+  readonly #options: BenchOptions;
+  readonly #processes: LoadProcess[] = [];
+  #key = "";
+
+  constructor(servers: readonly Rival[], options: BenchOptions) {
+    this.#servers = servers;
+    this.#options = options;
+  }
+
+  async sidesFor(load: Load): Promise<RivalSide[]> {
+    const key = `${load.protocol} ${load.operation} ${load.connections}`;
+    if (key !== this.#key) await this.#restart(load);
+    this.#key = key;
+    return this.#processes.map((client, i) => ({
+      cluster: this.#servers[i]!,
+      load: { run: (forMs) => client.run(forMs, load.rate) },
+    }));
+  }
+
+  async verify(): Promise<void> {
+    await Promise.all(this.#processes.map((client) => client.verify()));
+  }
+
+  async stop(): Promise<void> {
+    for (const client of this.#processes.splice(0)) await client.stop();
+  }
+
+  async #restart({ protocol, operation, connections }: Load): Promise<void> {
+    await this.stop();
+    const { items, keys } = this.#options;
+    // Use a new seed. Repeating earlier keys would make every read a cache hit.
+    const workload = { operation, workers: connections, items, keys, seed: randomInt(2 ** 31) };
+    for (const server of this.#servers) {
+      const { httpAddresses, grpcAddresses, etcdAddresses, table } = server;
+      const addresses = etcdAddresses ?? (protocol === "http" ? httpAddresses : grpcAddresses);
+      const load = {
+        ...workload,
+        ...(await server.access?.()),
+        ...(table !== undefined && { table }),
+        addresses,
+      };
+      this.#processes.push(await LoadProcess.start(etcdAddresses ? "etcd" : protocol, load));
+    }
+  }
 }

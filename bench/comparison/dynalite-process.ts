@@ -10,6 +10,7 @@ export async function startDynalite(): Promise<Rival> {
   child.once("exit", (code, signal) => ended.abort(new Error(`dynalite exited with ${signal ?? code}`)));
   const respond = async () => (await once(child, "message", { signal: ended.signal }))[0] as number;
   return {
+    name: "dynalite",
     httpAddresses: [`127.0.0.1:${await respond()}`],
     grpcAddresses: [],
     cpuMicroseconds() {

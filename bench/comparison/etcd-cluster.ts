@@ -15,17 +15,19 @@ const READY_TIMEOUT_MS = 60_000;
 const POLL_MS = 100;
 
 /** Returns a name such as "etcd 3.4.16". Throws UsageError if `program` cannot be run. */
-export function etcdName(program: string): string {
+function etcdName(program: string): string {
   try {
     return `etcd ${/Version: (\S+)/.exec(execFileSync(program, ["--version"], { encoding: "utf8" }))![1]}`;
   } catch (cause) {
-    const advice = "install etcd (conda-forge has it), name it with --etcd PROGRAM, or use --nodes 1";
+    const advice =
+      "install etcd (conda-forge has it), name it with --etcd PROGRAM, or use --parts ycsb1,sizing";
     throw new UsageError(`cannot run ${program}: ${advice}`, { cause });
   }
 }
 
 /** Resolves when every member is healthy. If one is not in time, stops them all and rejects. */
 export async function startEtcd(program: string, count: number): Promise<Rival> {
+  const name = etcdName(program);
   const directory = await mkdtemp(join(tmpdir(), "covey-bench-etcd-"));
   const members = planNodes(await freePlacement(directory, count), count).map((plan) => ({
     ...plan,
@@ -54,6 +56,7 @@ export async function startEtcd(program: string, count: number): Promise<Rival> 
     throw error;
   }
   return {
+    name,
     httpAddresses: [],
     grpcAddresses: [],
     etcdAddresses: members.map(({ client }) => client),

@@ -3,7 +3,7 @@
  * the server being measured.
  */
 import { once } from "node:events";
-import { connect, type Socket } from "node:net";
+import { connect, isIP, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
 
 const HEAD_END = Buffer.from("\r\n\r\n");
@@ -11,6 +11,7 @@ const CONTENT_LENGTH = /\r\ncontent-length: *(\d+)/i;
 const STATUS_AT = "HTTP/1.1 ".length;
 const READ_BYTES = 64 * 1024;
 const RESPONSE_BYTES_MAX = 32 * 1024 * 1024;
+const SILENCE_MS_MAX = 120_000;
 
 export interface HttpResponse {
   readonly status: number;
@@ -19,7 +20,10 @@ export interface HttpResponse {
 }
 
 export class HttpConnection {
-  readonly #socket: Socket;
+  readonly #address: string;
+  readonly #ca: string | undefined;
+  /** Undefined after the server has closed an idle connection. The next exchange then opens a new one. */
+  #socket: Socket | undefined;
   #received: Buffer | undefined;
   /** Total length of the response, including headers. */
   #expectedBytes = 0;
@@ -30,6 +34,13 @@ export class HttpConnection {
   #ended: Error | undefined;
 
   private constructor(address: string, ca: string | undefined) {
+    this.#address = address;
+    this.#ca = ca;
+    this.#socket = this.#connect();
+  }
+
+  #connect(): Socket {
+    const [address, ca] = [this.#address, this.#ca];
     const colon = address.lastIndexOf(":");
     const buffer = Buffer.allocUnsafeSlow(READ_BYTES);
     const callback = (length: number): boolean => {
@@ -44,33 +55,42 @@ export class HttpConnection {
       port: Number(address.slice(colon + 1)),
       onread: { buffer, callback },
     };
-    const socket = (ca === undefined ? connect(target) : connectTls({ ...target, ca })).setNoDelay();
-    this.#socket = socket;
-    socket.on("error", (error) => this.#end(error));
-    socket.on("close", () => this.#end(new Error("the server closed the connection")));
+    const name = isIP(target.host) === 0 && { servername: target.host };
+    const socket = (ca === undefined ? connect(target) : connectTls({ ...target, ...name, ca })).setNoDelay();
+    const onLost = (error: Error): void => {
+      socket.destroy();
+      if (socket !== this.#socket) return;
+      if (this.#waiting === undefined) this.#socket = undefined;
+      else this.#end(error);
+    };
+    socket.on("error", onLost);
+    for (const event of ["end", "close"])
+      socket.on(event, () => onLost(new Error("the server closed the connection")));
+    return socket.setTimeout(SILENCE_MS_MAX, () => onLost(new Error(`${address} does not respond`)));
   }
 
   /** Connects to `address` (host:port), using TLS if `ca` is given. Rejects if the connection fails. */
   static async open(address: string, ca?: string): Promise<HttpConnection> {
     const connection = new HttpConnection(address, ca);
-    await once(connection.#socket, "connect");
+    await once(connection.#socket!, "connect");
     return connection;
   }
 
   /**
    * Sends a request and resolves to its response. `request` must not be modified until then. Rejects if the connection
-   * closes.
+   * closes meanwhile, or the server is silent for two minutes.
    */
   exchange(request: Buffer): Promise<HttpResponse> {
     if (this.#ended) return Promise.reject(this.#ended);
     return new Promise((resolve, reject) => {
       this.#waiting = { resolve, reject };
-      this.#socket.write(request);
+      (this.#socket ??= this.#connect()).write(request);
     });
   }
 
   close(): void {
-    this.#socket.destroy();
+    this.#end(new Error("the connection was closed"));
+    this.#socket?.destroy();
   }
 
   #onData(chunk: Buffer): void {

@@ -83,13 +83,14 @@ function callOver(connection: HttpConnection, address: string, signer: RequestSi
 }
 
 async function writeBatch(call: Call, table: string, requests: object[]): Promise<void> {
-  let left: Record<string, object[]> = { [table]: requests };
+  let left: Record<string, object[]> | undefined = { [table]: requests };
   let cause: unknown;
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
     try {
-      left = (await call<{ UnprocessedItems: typeof left }>("BatchWriteItem", { RequestItems: left }))
+      const input: object = { RequestItems: left };
+      left = (await call<{ UnprocessedItems?: Record<string, object[]> }>("BatchWriteItem", input))
         .UnprocessedItems;
-      if (left[table] === undefined) return;
+      if (left?.[table] === undefined) return;
     } catch (error) {
       if (!(error instanceof TransientError)) throw error;
       cause = error;

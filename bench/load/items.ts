@@ -84,5 +84,6 @@ function toWireValue(value: unknown): Record<string, unknown> {
   if (typeof value === "number") return { N: String(value) };
   if (typeof value === "boolean") return { BOOL: value };
   if (Array.isArray(value)) return { L: value.map(toWireValue) };
+  if (typeof value === "object") return { M: toWireItem(value as Record<string, unknown>) };
   throw new TypeError(`unsupported attribute type ${typeof value}`);
 }

@@ -3,6 +3,7 @@ import { DynamoDbStore } from "../ycsb/dynamodb-store.js";
 import { EtcdStore } from "../ycsb/etcd-store.js";
 import { isYcsb } from "../ycsb/workloads.js";
 import { YcsbSession } from "../ycsb/ycsb-session.js";
+import { EtcdPutSession } from "./etcd-put-session.js";
 import { GrpcSession } from "./grpc-session.js";
 import { HttpSession } from "./http-session.js";
 import type { LoadResponse, LoadCommand, LoadName, LoadProtocol } from "./load-messages.js";
@@ -27,8 +28,10 @@ async function handleCommand(order: LoadCommand): Promise<LoadResponse> {
       ({ options } = order);
       session = await openSession(order.protocol, order.options);
       return { kind: "opened" };
-    case "run":
-      return { kind: "ran", result: await runLoad(session!, options!, order.forMs) };
+    case "run": {
+      const pace = { workers: options!.workers, rate: order.rate ?? options!.rate };
+      return { kind: "ran", result: await runLoad(session!, pace, order.forMs) };
+    }
     case "verify":
       return { kind: "verified", items: await session!.verify() };
   }
@@ -36,6 +39,7 @@ async function handleCommand(order: LoadCommand): Promise<LoadResponse> {
 
 async function openSession(protocol: LoadProtocol, load: LoadOptions<LoadName>): Promise<Session> {
   const { operation } = load;
+  if (protocol === "etcd" && operation === "PutItem") return new EtcdPutSession({ ...load, operation });
   if (!isYcsb(operation))
     return protocol === "http"
       ? HttpSession.open({ ...load, operation })

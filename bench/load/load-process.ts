@@ -20,8 +20,9 @@ export class LoadProcess {
     return load;
   }
 
-  async run(forMs: number): Promise<LoadResult> {
-    return (await this.#order({ kind: "run", forMs })).result;
+  /** `rate` overrides the one that the process was started with. */
+  async run(forMs: number, rate?: number): Promise<LoadResult> {
+    return (await this.#order({ kind: "run", forMs, rate })).result;
   }
 
   /** Reads items back and resolves to their count. Rejects if one differs from what was written. */

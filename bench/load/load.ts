@@ -1,6 +1,6 @@
 /** Runs and times operations, either as fast as the server responds or at a fixed rate. */
-import type { Credentials } from "../../core/signature.js";
 import type { OperationName, Workload } from "./operations.js";
+import type { RegionalCredentials } from "./request-signer.js";
 import { closedLoop, openLoop } from "./schedule.js";
 
 /** Performs operations over one protocol. */
@@ -13,21 +13,21 @@ export interface Session {
 }
 
 export interface Access {
-  /** Enables TLS with these trusted CA certificates. */
+  /** Enables TLS with these trusted CA certificates, or with those of Node.js if it is empty. */
   readonly ca?: string | undefined;
   /** If omitted, HTTP requests carry a fake signature. */
-  readonly credentials?: Credentials | undefined;
+  readonly credentials?: RegionalCredentials | undefined;
 }
 
 export interface Target extends Access {
   /** host:port of every node. */
   readonly addresses: readonly string[];
   readonly workers: number;
+  /** Another table than the benchmark's. Only loads over HTTP support this. */
+  readonly table?: string;
 }
 
 export interface LoadOptions<Name = OperationName> extends Workload<Name>, Target {
-  /** Another table than the benchmark's. Only `HttpSession` supports this. */
-  readonly table?: string;
   /** Operations per second. Omit to run as fast as possible. */
   readonly rate?: number | undefined;
 }

@@ -9,11 +9,16 @@ const RENEW_MS = 60_000;
 const UNSIGNED = /^(user-agent|connection):/;
 const REPLACED = /^(x-amz-date|x-amz-content-sha256|authorization):/;
 
+export interface RegionalCredentials extends Credentials {
+  /** Defaults to us-east-1. */
+  readonly region?: string | undefined;
+}
+
 export class RequestSigner {
-  readonly #credentials: Credentials;
+  readonly #credentials: RegionalCredentials;
   #current: { readonly untilMs: number; readonly date: string; readonly scope: string; readonly key: Buffer };
 
-  constructor(credentials: Credentials) {
+  constructor(credentials: RegionalCredentials) {
     this.#credentials = credentials;
     this.#current = this.#renewed();
   }
@@ -29,6 +34,8 @@ export class RequestSigner {
       .split("\r\n")
       .filter((line) => !REPLACED.test(line));
     lines.push(`x-amz-date: ${date}`, `x-amz-content-sha256: ${bodyHash}`);
+    const { sessionToken } = this.#credentials;
+    if (sessionToken) lines.push(`x-amz-security-token: ${sessionToken}`);
     const signed = lines.filter((line, i) => i > 0 && !UNSIGNED.test(line)).sort();
     const names = signed.map((line) => line.slice(0, line.indexOf(":"))).join(";");
     const canonical = `POST\n/\n\n${signed.join("\n").replaceAll(": ", ":")}\n\n${names}\n${bodyHash}`;
@@ -42,7 +49,7 @@ export class RequestSigner {
 
   #renewed() {
     const date = signatureDate(Date.now());
-    const scope = `${date.slice(0, 8)}/us-east-1/dynamodb/aws4_request`;
+    const scope = `${date.slice(0, 8)}/${this.#credentials.region ?? "us-east-1"}/dynamodb/aws4_request`;
     return {
       untilMs: Date.now() + RENEW_MS,
       date,

@@ -24,11 +24,16 @@ export function fillRecords(addresses: readonly string[], records: number, acces
 }
 
 export class DynamoDbStore implements RecordStore {
+  readonly #table: string;
   readonly #addresses: readonly string[];
   readonly #connections: readonly HttpConnection[];
   readonly #signer: RequestSigner | undefined;
 
-  private constructor({ addresses, credentials }: Target, connections: readonly HttpConnection[]) {
+  private constructor(
+    { addresses, credentials, table = TABLE }: Target,
+    connections: readonly HttpConnection[],
+  ) {
+    this.#table = table;
     this.#addresses = addresses;
     this.#connections = connections;
     this.#signer = credentials && new RequestSigner(credentials);
@@ -76,7 +81,7 @@ export class DynamoDbStore implements RecordStore {
 
   async #call(worker: number, operation: string, input: object): Promise<Buffer> {
     const host = this.#addresses[worker % this.#addresses.length]!;
-    const request = new HttpRequest(host, operation, { TableName: TABLE, ...input });
+    const request = new HttpRequest(host, operation, { TableName: this.#table, ...input });
     const { status, body } = await this.#connections[worker]!.exchange(request.next(undefined, this.#signer));
     if (status !== 200) throw new Error(`status ${status}: ${body.toString()}`);
     return body;

@@ -9,7 +9,6 @@ import protobuf from "protobufjs";
 import { withPrefix } from "../../node/peer/call/grpc-messages.js";
 import {
   randomFields,
-  recordKeyOf,
   SORT_KEY_STEP,
   type Fields,
   type Found,
@@ -50,12 +49,11 @@ export class EtcdStore implements RecordStore {
     });
   }
 
-  /** Stores this many records, which must be a multiple of 100. */
-  async fill(records: number): Promise<void> {
+  /** Stores this many items, which must be a multiple of 100. */
+  async fill(records: number, itemOf: (number: number) => RecordKey): Promise<void> {
     for (let first = 0; first < records; first += FILL_BATCH) {
-      const success = Array.from({ length: FILL_BATCH }, (_, i) => ({
-        requestPut: putOf(recordKeyOf(first + i, records), randomFields()),
-      }));
+      const items = Array.from({ length: FILL_BATCH }, (_, i) => itemOf(first + i));
+      const success = items.map(({ pk, sk, ...fields }) => ({ requestPut: putOf({ pk, sk }, fields) }));
       await this.#call(0, "Txn", { success });
     }
   }
@@ -78,7 +76,7 @@ export class EtcdStore implements RecordStore {
     return this.insert(worker, key, { ...randomFields(), [field]: value });
   }
 
-  async insert(worker: number, key: RecordKey, fields: Fields): Promise<void> {
+  async insert(worker: number, key: RecordKey, fields: object): Promise<void> {
     await this.#call(worker, "Put", putOf(key, fields));
   }
 
@@ -112,7 +110,7 @@ function textOf({ pk, sk }: RecordKey): string {
   return `${pk}/${String(sk).padStart(SORT_KEY_DIGITS, "0")}`;
 }
 
-function putOf(key: RecordKey, fields: Fields): { key: string; value: string } {
+function putOf(key: RecordKey, fields: object): { key: string; value: string } {
   return { key: textOf(key), value: JSON.stringify(fields) };
 }
 

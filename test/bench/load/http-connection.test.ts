@@ -42,3 +42,13 @@ test("the load generator's HTTP client fails the pending request when the connec
   const connection = await connect((socket) => socket.destroy());
   await expect(connection.exchange(ask)).rejects.toThrow();
 });
+
+test("the load generator's HTTP client connects again if the server has closed an idle connection", async () => {
+  let closed: Promise<unknown> | undefined;
+  const connection = await connect((socket) => {
+    closed = once(socket.end("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"), "close");
+  });
+  await connection.exchange(ask);
+  await closed;
+  expect((await connection.exchange(ask)).status).toBe(200);
+});
