@@ -28,6 +28,9 @@ const OUTPUT: OutputOptions = {
   entryFileNames: "[name].cjs",
   // With a hash, a process that outlives an upgrade in place cannot load a different chunk of the same name.
   chunkFileNames: "[name]-[hash].cjs",
+  // Chunks export getters. If several chunks use the same short names, V8 stores their exports as hash tables, and
+  // can no longer inline anything that one chunk imports from another.
+  minifyInternalExports: false,
   comments: false,
   // Keep names and lines, so that stack traces are readable. Escape all but ASCII: V8 keeps each file's source in
   // memory, and needs two bytes per character if a single one is outside Latin-1.

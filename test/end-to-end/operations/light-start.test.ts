@@ -4,7 +4,15 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { MAIN } from "../../support/local-nodes.js";
 
-it("covey dev gets ready without heavy packages, slow calls or large buffers", () => {
+interface Report {
+  readonly files: readonly string[];
+  /** The chunks whose exports V8 keeps in a hash table (`deploy/package/bundle.ts`). */
+  readonly slowFiles: readonly string[];
+  readonly calls: readonly string[];
+  readonly bufferBytes: number;
+}
+
+it("covey dev gets ready without heavy packages, slow calls, slow exports or large buffers", () => {
   const script = `
     process.argv = ["node", "dev", "--memory", "--port", "0"];
     const calls = [];
@@ -17,20 +25,24 @@ it("covey dev gets ready without heavy packages, slow calls or large buffers", (
     const write = process.stdout.write.bind(process.stdout);
     process.stdout.write = (text) => {
       if (!text.includes("covey ready")) return true;
-      const report = JSON.stringify([Object.keys(require.cache), calls, process.memoryUsage().arrayBuffers]);
+      const files = Object.keys(require.cache).filter((file) => file.includes("chunks"));
+      const slowFiles = files.filter((file) => !%HasFastProperties(require(file)));
+      const report = JSON.stringify({ files, slowFiles, calls, bufferBytes: process.memoryUsage().arrayBuffers });
       process.on("exit", () => write(report));
       process.kill(process.pid);
     };
     require(${JSON.stringify(MAIN)});`;
   // With source maps, the chunks go through Node's own loader, which lists them.
-  const output = execFileSync(process.execPath, ["--enable-source-maps", "-e", script], { timeout: 60_000 });
-  const [files, calls, bufferBytes] = JSON.parse(String(output)) as [string[], string[], number];
+  const flags = ["--enable-source-maps", "--allow-natives-syntax"];
+  const output = execFileSync(process.execPath, [...flags, "-e", script], { timeout: 60_000 });
+  const { files, slowFiles, calls, bufferBytes } = JSON.parse(String(output)) as Report;
   const sources = files
-    .filter((file) => file.includes("chunks") && !file.includes("rolldown-runtime"))
+    .filter((file) => !file.includes("rolldown-runtime"))
     .flatMap((chunk) => (JSON.parse(readFileSync(`${chunk}.map`, "utf8")) as { sources: string[] }).sources);
   expect(sources).toContainEqual(expect.stringContaining("node/covey-node.ts"));
   const heavy = /node_modules\/(@aws-sdk|@smithy|@platformatic|ion-js|fzstd|xxhash-wasm|yaml)\//;
   expect(sources.filter((source) => heavy.test(source))).toEqual([]);
+  expect(slowFiles).toEqual([]);
   expect(calls).toEqual([]);
   // V8 starts a full collection at this size.
   expect(bufferBytes).toBeLessThan(64 * 2 ** 20);
