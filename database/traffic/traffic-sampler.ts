@@ -118,7 +118,8 @@ export class TrafficSampler {
     const { insights } = index !== undefined && isGlobalIndex(index) ? index : table;
     if (insights?.isEnabled !== true || (insights.mode === "THROTTLED_KEYS" && !isThrottled)) return;
     this.#advance();
-    const fresh = { ...countedKey(table, index, key), isThrottled, reads: 0, writes: 0 };
+    const { tableId, indexId, values } = countedKey(table, index, key);
+    const fresh = { tableId, indexId, values, isThrottled, reads: 0, writes: 0 };
     const list = this.#current.insights.add(listOf(fresh), 1, {});
     list.keys ??= new SpaceSaving(INSIGHT_COUNTERS);
     list.keys.add(insightIdOf(fresh), 1, fresh)[access]++;
@@ -196,7 +197,9 @@ export class TrafficSampler {
     tableTrafficOf(window.tables, table.id)[access] += weight;
     trafficOf(window.partitions, partition)[access] += weight;
     if (key === undefined) return;
-    const sampled = { ...countedKey(table, index, key), partition, reads: 0, writes: 0, samples: 0 };
+    // Spreading the key would triple the cost of a sample.
+    const { tableId, indexId, values } = countedKey(table, index, key);
+    const sampled = { tableId, indexId, values, partition, reads: 0, writes: 0, samples: 0 };
     const entry = window.keys.add(idOf(sampled), weight, sampled);
     entry[access] += weight;
     entry.samples++;
