@@ -29,7 +29,9 @@ export async function reseal(table: string, options: KeysOptions, { print }: Com
   }
   print(`resealed ${resealed} rows of ${table} with key ${keyId}${step.keyId > keyId ? " or newer" : ""}\n`);
   if (step.otherKeys > 0)
-    print(`other keys kept: ${step.otherKeys}; logs, streams and lagging replicas may still need them\n`);
+    print(
+      `number of other keys: ${step.otherKeys}; logs, streams and lagging replicas may still need them\n`,
+    );
   if (unreadable > 0)
     throw new CommandError(`${unreadable} rows cannot be decrypted: they were altered on disk`, EXIT_FAILED);
 }

@@ -29,7 +29,7 @@ const KEYS_MAX = 64;
 /** No table learns while the system group is larger, because an unsafe recovery must fit all tables into one log entry. */
 const GROUP_BYTES_MAX = 16 * 1024 * 1024;
 
-export interface DictionaryBuilderOptions extends Pick<JobContext, "tables" | "partitions"> {
+export interface DictionaryBuilderOptions extends Pick<JobContext, "tables" | "partitions" | "logger"> {
   readonly clusterVersion: () => number;
   readonly backup: { readonly group: Pick<SystemGroup, "bytes"> };
   /** The number of writes in a sample. Only tests change it. */
@@ -86,7 +86,8 @@ export class DictionaryBuilder implements Job<TableTask> {
   }
 
   async run({ tableId }: TableTask, attempt: Attempt): Promise<void> {
-    const table = this.#options.tables.byId(tableId);
+    const { tables, logger } = this.#options;
+    const table = tables.byId(tableId);
     const sample = this.#complete.get(tableId);
     if (sample === undefined || !mayLearn(table)) return;
     const { keyring } = table;
@@ -94,7 +95,10 @@ export class DictionaryBuilder implements Job<TableTask> {
     const choose = (latest: TableKeyring): string[] =>
       sample.namesBeyond(latest.dictionaryOf(latest.ids.at(-1)!)?.names);
     const hasAll = sample.namesBeyond(keyring.dictionaryOf(keyring.currentId)?.names).length === 0;
-    if (hasAll || (await this.#rotation.addNames(table, choose, attempt))) this.#complete.delete(tableId);
+    if (!hasAll && !(await this.#rotation.addNames(table, choose, attempt))) return;
+    this.#complete.delete(tableId);
+    const keyId = tables.byId(tableId)?.keyring?.currentId ?? keyring.currentId;
+    if (keyId > keyring.currentId) logger.info({ table: table.name, keyId }, "table dictionary extended");
   }
 }
 

@@ -4,6 +4,8 @@
  */
 import type { Tag } from "./table-definition.js";
 
+export const DICTIONARY_TAG = "covey:dictionary";
+
 export function turnsDictionaryOff({ Key, Value }: Partial<Tag>): boolean {
-  return Key === "covey:dictionary" && Value === "off";
+  return Key === DICTIONARY_TAG && Value === "off";
 }

@@ -1,6 +1,7 @@
 /** Validates table tags, using DynamoDB's error messages. */
 import { validationError } from "../../core/errors.js";
 import { BACKUPS_TAG, BACKUPS_TAG_SYNTAX, parseBackupsTag } from "../tables/backups-tag.js";
+import { DICTIONARY_TAG } from "../tables/dictionary-tag.js";
 import { INDEX_MODES, INDEXES_TAG } from "../tables/indexes-tag.js";
 import type { Tag } from "../tables/table-definition.js";
 
@@ -31,6 +32,9 @@ export function checkTags(tags: readonly TagInput[]): readonly Tag[] {
     }
     if (key === BACKUPS_TAG && parseBackupsTag(value) === undefined) {
       throw validationError(`The tag ${key} must be ${BACKUPS_TAG_SYNTAX}, Value: ${value}`);
+    }
+    if (key === DICTIONARY_TAG && value !== "on" && value !== "off") {
+      throw validationError(`The tag ${key} must be on or off, Value: ${value}`);
     }
     if (keys.has(key)) {
       throw validationError(`Duplicate Tag Keys provided as input: Duplicate Tag Key found ${key}`);

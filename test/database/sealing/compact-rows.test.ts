@@ -101,6 +101,12 @@ it("a table with the tag covey:dictionary = off gets no dictionary", async () =>
   expect(names()).toBeUndefined();
 });
 
+it("a mistyped value of the tag covey:dictionary is refused", async () => {
+  const { Table } = await node.run("DescribeTable", { TableName });
+  const request = { ResourceArn: Table.TableArn, Tags: [{ Key: "covey:dictionary", Value: "OFF" }] };
+  await expect(node.run("TagResource", request)).rejects.toThrow("must be on or off");
+});
+
 it("the job waits without failing while a member is down", async () => {
   node.membersBehind = ["n3"];
   await fill();
