@@ -14,6 +14,7 @@ import { InputError } from "../../../cli/dynamodb/values.js";
 import { formatCount } from "../../components/format.js";
 
 export const PROBLEMS_SHOWN = 100;
+const BYTES_SHOWN = 80;
 const NOTES_SHOWN = 10;
 const PARALLEL_BATCHES = 4;
 const REPORT_INTERVAL_MS = 200;
@@ -25,8 +26,13 @@ export interface Tally {
   place: string;
   imported: number;
   rejected: number;
-  /** The first few rejections. */
-  problems: readonly { readonly id: number; readonly line: number; readonly reason: string }[];
+  /** The first few rejections. `text` is the start of the item, because many items can share a line. */
+  problems: readonly {
+    readonly id: number;
+    readonly line: number;
+    readonly reason: string;
+    readonly text: string;
+  }[];
   notes: readonly string[];
 }
 
@@ -65,7 +71,8 @@ export async function importFiles(
     if (problem === undefined) tally.imported++;
     else if (tally.rejected++ < PROBLEMS_SHOWN) {
       const reason = files.length > 1 ? `${line.reader.file.name}: ${problem}` : problem;
-      tally.problems = [...tally.problems, { id: tally.rejected, line: line.record.line, reason }];
+      const text = new TextDecoder().decode(line.record.bytes?.subarray(0, BYTES_SHOWN));
+      tally.problems = [...tally.problems, { id: tally.rejected, line: line.record.line, reason, text }];
     }
   };
   const report = (): void => onProgress({ ...tally, ...(last && progressAt(last, files)) });

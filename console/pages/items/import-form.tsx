@@ -141,13 +141,15 @@ export function ImportForm({
                 <Table.Th>
                   Reason{tally.rejected > PROBLEMS_SHOWN && ` (the first ${PROBLEMS_SHOWN})`}
                 </Table.Th>
+                <Table.Th>Starts with</Table.Th>
               </Table.Tr>
             </Table.Thead>
             <Table.Tbody>
-              {tally.problems.map(({ id, line, reason }) => (
+              {tally.problems.map(({ id, line, reason, text }) => (
                 <Table.Tr key={id}>
                   <Table.Td>{line}</Table.Td>
                   <Table.Td>{reason}</Table.Td>
+                  <Table.Td ff="monospace">{text}</Table.Td>
                 </Table.Tr>
               ))}
             </Table.Tbody>

@@ -55,7 +55,7 @@ describe("the Items page", needs("chromium"), () => {
     );
     await page.getByText("Done. Imported 1 item, rejected 2 lines.").waitFor();
     await page
-      .getByRole("row", { name: '3 id must be a number; the key of table "exact" is id:N' })
+      .getByRole("row", { name: '3 id must be a number; the key of table "exact" is id:N {"id": "text"}' })
       .waitFor();
     await expectAccessible(page);
     await saveScreenshots(page, "items-import");
