@@ -1,14 +1,11 @@
-/**
- * Measures what items and writes cost in bytes, and what data larger than the cache costs in CPU. See README.md.
- *
- *     node dist/bench/bytes.js space|writes|large [--with OTHER/dist] [--items N]
- */
+/** Measures what items and writes cost in bytes, and what data larger than the cache costs in CPU. See README.md. */
 import { randomInt } from "node:crypto";
 import { readdirSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
+import { orUsage } from "../test/simulator/seeds/usage.js";
 import { BenchCluster, OWN_BUILD } from "./cluster/bench-cluster.js";
 import { alternatingWindows } from "./cluster/side-by-side.js";
 import { trafficOf, trafficPerOperation } from "./cluster/traffic.js";
@@ -38,18 +35,19 @@ const PARTS: Partial<Record<string, (build: URL, items?: number) => Promise<void
   writes,
   large,
 };
-const { positionals, values } = parseArgs({
-  allowPositionals: true,
-  options: { with: { type: "string" }, items: { type: "string" } },
+const USAGE = "node dist/bench/bytes.js space|writes|large [--with OTHER/dist] [--items N]";
+const { part, count, other } = orUsage(USAGE, () => {
+  const { positionals, values } = parseArgs({
+    allowPositionals: true,
+    options: { with: { type: "string" }, items: { type: "string" } },
+  });
+  const part = PARTS[positionals.join()];
+  if (part === undefined) throw new UsageError(`name one of the parts ${Object.keys(PARTS).join(", ")}`);
+  const count = values.items === undefined ? undefined : wholeNumber("--items", values.items, ITEM_COUNT_MAX);
+  return { part, count, other: values.with };
 });
-const part = PARTS[positionals.join()];
-if (part === undefined) throw new UsageError(`name one of the parts ${Object.keys(PARTS).join(", ")}`);
-const count = values.items === undefined ? undefined : wholeNumber("--items", values.items, ITEM_COUNT_MAX);
-for (const build of [
-  OWN_BUILD,
-  ...(values.with === undefined ? [] : [pathToFileURL(`${resolve(values.with)}/`)]),
-]) {
-  console.log(build === OWN_BUILD ? "this build" : values.with);
+for (const build of [OWN_BUILD, ...(other === undefined ? [] : [pathToFileURL(`${resolve(other)}/`)])]) {
+  console.log(build === OWN_BUILD ? "this build" : other);
   await part(build, count);
 }
 

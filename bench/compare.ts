@@ -1,11 +1,8 @@
-/**
- * Compares two builds of Covey. It starts a cluster of each and alternates the same load between them.
- *
- *     node dist/bench/compare.js --with OTHER/dist [--rounds 12] [--warm-up 20] [the options in README.md]
- */
+/** Compares two builds of Covey. It starts a cluster of each and alternates the same load between them. */
 import { writeFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
+import { orUsage } from "../test/simulator/seeds/usage.js";
 import { BenchCluster, FULL_SECURITY, OWN_BUILD } from "./cluster/bench-cluster.js";
 import { withServers } from "./cluster/with-servers.js";
 import { contest } from "./comparison/contest.js";
@@ -14,12 +11,17 @@ import { resultText, type Result } from "./comparison/summary.js";
 import { describeMachine } from "./machine.js";
 import { loadsOf, operationsOf, parseOptions, UsageError } from "./options.js";
 
-const options = parseOptions(process.argv.slice(2), {
-  flags: ["nodes", "with", "protocols", "rounds", "warm-up"],
-  defaults: { protocols: "http", operations: "PutItem,GetItemEventual" },
+const USAGE =
+  "node dist/bench/compare.js --with OTHER/dist [--rounds 12] [--warm-up 20] [the options in bench/README.md]";
+const options = orUsage(USAGE, () => {
+  const { otherBuild, ...rest } = parseOptions(process.argv.slice(2), {
+    flags: ["nodes", "with", "protocols", "rounds", "warm-up"],
+    defaults: { protocols: "http", operations: "PutItem,GetItemEventual" },
+  });
+  if (otherBuild === undefined)
+    throw new UsageError("--with DIRECTORY is required: the dist folder of the other build");
+  return { ...rest, otherBuild };
 });
-if (options.otherBuild === undefined)
-  throw new UsageError("--with DIRECTORY is required: the dist folder of the other build");
 process.env["COVEY_DURABILITY"] = options.durability;
 const builds = [OWN_BUILD, pathToFileURL(`${resolve(options.otherBuild)}/`)];
 const results: (Result & { nodes: number })[] = [];

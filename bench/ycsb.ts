@@ -1,9 +1,8 @@
 /**
  * The published benchmark: Covey beside etcd, dynalite, another build and any DynamoDB endpoint. `docs/performance.md`
  * describes the method, and `README.md` the options.
- *
- *     node dist/bench/ycsb.js [--parts put,latency,ycsb3,ycsb1,sizing] [--with OTHER/dist] [--endpoint URL] [--docs]
  */
+import { orUsage } from "../test/simulator/seeds/usage.js";
 import { withServers } from "./cluster/with-servers.js";
 import { contest } from "./comparison/contest.js";
 import { sectionOf } from "./comparison/document.js";
@@ -14,16 +13,20 @@ import { resultText, type Result } from "./comparison/summary.js";
 import { describeMachine } from "./machine.js";
 import { parseOptions } from "./options.js";
 
-const options = parseOptions(process.argv.slice(2), {
-  flags: ["parts", "etcd", "with", "endpoint", "endpoint-pids", "rounds", "warm-up", "from", "docs"],
-  // Load comes last, because it makes a faster server's table larger.
-  defaults: {
-    protocols: "http",
-    operations: "A,B,C,D,E,F,Load",
-    items: "20000",
-    rates: "500,1000,2000,3000,4000",
-  },
-});
+const USAGE = `npm run bench:ycsb -- [--parts put,latency,ycsb3,ycsb1,sizing] [--with OTHER/dist] [--endpoint URL] [--docs]
+bench/README.md lists all options.`;
+const options = orUsage(USAGE, () =>
+  parseOptions(process.argv.slice(2), {
+    flags: ["parts", "etcd", "with", "endpoint", "endpoint-pids", "rounds", "warm-up", "from", "docs"],
+    // Load comes last, because it makes a faster server's table larger.
+    defaults: {
+      protocols: "http",
+      operations: "A,B,C,D,E,F,Load",
+      items: "20000",
+      rates: "500,1000,2000,3000,4000",
+    },
+  }),
+);
 const { items, durability } = options;
 process.env["COVEY_DURABILITY"] = durability;
 const machine = describeMachine();
