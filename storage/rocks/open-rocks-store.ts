@@ -1,8 +1,8 @@
 /**
  * Opens the on-disk store.
  *
- * Memory use: each family with unflushed data holds at least one arena block of 1 MiB.
- * Together, the write buffers hold about as much as the write-ahead log, which is limited by
+ * Memory use: each family with unflushed data holds at least one arena block, which is an eighth of
+ * `WRITE_BUFFER_BYTES`. Together, the write buffers hold about as much as the write-ahead log, which is limited by
  * `walBytesMax`. Indexes and filters come on top of that.
  */
 import { mkdir } from "node:fs/promises";
@@ -74,11 +74,8 @@ const BACKGROUND_JOBS = 2;
  */
 const OPEN_FILES_ALL = 65_536;
 
-/**
- * How much a busy partition buffers before flushing to a table file. Every few flushes, a compaction rewrites much of the
- * partition, so larger flushes save disk writes. With many busy partitions, `walBytesMax` flushes them sooner.
- */
-const WRITE_BUFFER_BYTES = 16 * 1024 * 1024;
+/** How much a busy partition buffers before flushing to a table file. */
+const WRITE_BUFFER_BYTES = 4 * 1024 * 1024;
 
 /**
  * The block cache is off, because rocksdb-native would give each family its own 32 MiB cache, adding up to gigabytes.
