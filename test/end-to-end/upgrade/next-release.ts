@@ -25,13 +25,13 @@ export const NEXT_RELEASE_PATCHES: readonly Patch[] = [
   },
   {
     file: "database/sealing/sealed-item.ts",
-    from: "sealed.writeUInt32BE(sizeOfStored(stored));",
-    to: `sealed.writeUInt32BE(sizeOfStored(stored)); if (${IS_ACTIVE}) sealed[0] |= 0x80;`,
+    from: "sealed.writeUInt32BE(header);",
+    to: `sealed.writeUInt32BE(header); if (${IS_ACTIVE}) sealed[1] |= 0x08;`,
   },
   {
     file: "database/records/stored-item.ts",
-    from: "return ((stored[0]! << 24)",
-    to: `if (stored[0] & 0x80) { ${logOnce(NEW_FORMATS[0])} } return (((stored[0] & 0x7f) << 24)`,
+    from: "return ((stored[0]! << 24) | (stored[1]! << 16)",
+    to: `if (stored[1] & 0x08) { ${logOnce(NEW_FORMATS[0])} } return ((stored[0] << 24) | ((stored[1] & 0xf7) << 16)`,
   },
   {
     file: "database/commands/item-command.ts",
