@@ -165,8 +165,8 @@ async function recordMessages(): Promise<Recordings["messages"]> {
   const build = await buildPatched([
     {
       file: "node/peer/frame-reader.ts",
-      from: "strings: StringCache): Frame | FrameRefusal {",
-      to: `strings) { ${log("frame")}`,
+      from: "): Frame | FrameRefusal {",
+      to: `) { ${log("frame")}`,
     },
     {
       file: "gossip/wire/packet.ts",
