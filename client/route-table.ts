@@ -37,7 +37,7 @@ export interface TopologyPartition {
 export interface Route {
   readonly partition?: PartitionId | undefined;
   readonly purpose: "leader" | "replica";
-  /** Applies wherever several nodes would do. */
+  /** Used when several nodes could serve the request. */
   readonly zonePreference?: ZonePreference | undefined;
 }
 

@@ -11,7 +11,7 @@ const SIZING_OPERATIONS = ["PutItem", "GetItemEventual", "GetItemStrong", "Load"
 /** Long enough for the windows together to include what RocksDB writes later. */
 const SIZING_WINDOW_MS = 2_000;
 
-/** Loads that share their servers, which then start and warm up only once. */
+/** A group of loads that run on the same servers, so that those start and warm up only once. */
 export interface Stage extends Pick<BenchOptions, "keys" | "isSecure"> {
   readonly nodes: number;
   /** Without one, Covey runs alone, so that the disk's writes are its own. */

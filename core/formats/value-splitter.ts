@@ -8,7 +8,7 @@ import { BYTE } from "../punctuation.js";
 
 /** No item's line starts with one of these. */
 const CONTINUATIONS: readonly number[] = [BYTE.closeObject, BYTE.closeList, BYTE.comma, BYTE.quote];
-/** More must follow one of these. */
+/** A value cannot end with one of these bytes. */
 const OPEN_ENDS: readonly number[] = [BYTE.openObject, BYTE.openList, BYTE.comma, BYTE.colon];
 const ION_WITHOUT_VALUE = /^\s*(\$ion_1_0\s*)?(\/\/.*\r?)?$/;
 const UTF8 = new TextDecoder();

@@ -73,7 +73,7 @@ abstract class Converter {
   /** `level` is the nesting level of the map's values. */
   protected abstract map(level: number): void;
 
-  /** Skips `length` bytes of the input, and returns their start. */
+  /** Skips `length` bytes of the input, and returns the offset of the first one. */
   protected skip(length: number): number {
     check((this.at += length) <= this.input.length);
     return this.at - length;

@@ -33,7 +33,7 @@ export function headerOf(size: number, savedBytes: number): number {
   return Math.ceil(savedBytes / SAVED_UNIT_BYTES) * 2 ** SIZE_BITS + size;
 }
 
-/** Returns at most how many bytes a compact item gains when it is expanded, or 0 for any other row. */
+/** Returns an upper bound on how much a compact item grows when it is expanded, or 0 for any other row. */
 export function savedBytesOf(stored: Uint8Array): number {
   return (headerOfStored(stored) >>> SIZE_BITS) * SAVED_UNIT_BYTES;
 }

@@ -1,4 +1,4 @@
-/** Makes the Kafka client fit for bundling. */
+/** Adapts the Kafka client so that it can be bundled. */
 import type { Plugin } from "rolldown";
 
 const NATIVE_CHECKSUM = "loadNativeCRC32C() ?? ";

@@ -9,7 +9,7 @@ const REQUEST_TIMEOUT_MS = 30_000;
 
 export interface BrokersOptions {
   readonly clock: Clock;
-  /** Some of the brokers, which name the others. */
+  /** The bootstrap brokers, from which the others are discovered. */
   readonly brokers: readonly Broker[];
   readonly security: Pick<ConnectionOptions, "tls" | "sasl">;
 }
@@ -20,7 +20,7 @@ export class Brokers {
   readonly #options: BrokersOptions;
   readonly #connections = new Map<string, Connection>();
   #lastGood: Broker[] = [];
-  /** The brokers that the cluster has named. They stand in when the configured ones are down. */
+  /** The discovered brokers, used as a fallback when the configured ones are down. */
   discovered: readonly Broker[] = [];
 
   constructor(options: BrokersOptions) {

@@ -32,7 +32,7 @@ interface Change extends Message {
   readonly leader: Broker;
 }
 
-/** What a shard's workers pass on. It is stored, so later releases must be able to read it. */
+/** The state that a shard's next worker inherits. It is stored, so later releases must be able to read it. */
 interface ShardState {
   readonly clusterId: string;
   readonly producerId: string;
@@ -53,14 +53,14 @@ export class KafkaSink implements ShardSink {
   /** Records to skip when a delivery is retried, with the reason if they were refused. */
   readonly #settled = new WeakMap<StreamRecord, string | undefined>();
 
-  /** Rejects with StartError unless a broker lets us in and knows the topic. */
+  /** Rejects with StartError unless we can authenticate and the topic exists. */
   static async open(options: KafkaSinkOptions): Promise<KafkaSink> {
     const sink = new KafkaSink(options);
     try {
       await sink.#topic.check();
     } catch (cause) {
       const { message } = cause as Error;
-      // That is all that a broker does if it expects another protocol.
+      // A broker that expects another protocol just closes the connection.
       const isCutOff = /Connection closed|ECONNRESET|EPIPE|disconnected/.test(message);
       const hint = isCutOff ? "; check that the settings for TLS and SASL match this port" : "";
       throw new StartError("configuration", message + hint, { cause });

@@ -52,7 +52,7 @@ export class Topic {
     this.#brokers = new Brokers(options);
   }
 
-  /** Rejects unless a broker lets us in and knows the topic. Leaves no connection open. */
+  /** Rejects unless we can authenticate and the topic exists. Leaves no connection open. */
   async check(): Promise<void> {
     await this.layout().finally(() => this.#brokers.disconnect());
   }
@@ -119,7 +119,7 @@ export function partitionOf(key: Buffer, { leaders }: Layout): number {
   return (murmur2(key) & 0x7fff_ffff) % leaders.length;
 }
 
-/** The library rejects if any part of a reply has an error code. This resolves to the reply all the same. */
+/** Returns the reply even if it contains error codes, for which the library would throw. */
 async function withErrorCodes<T>(reply: Promise<T>): Promise<T & object> {
   try {
     return (await reply) as T & object;

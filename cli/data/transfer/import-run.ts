@@ -30,7 +30,7 @@ export interface RunOptions extends ResumeOptions, Pick<FormatOptions, "format">
 
 export interface ImportPlan {
   readonly table: TableDescription;
-  /** What the user has named after the table. */
+  /** The path arguments that follow the table name. */
   readonly paths: readonly string[];
   readonly sources: readonly Source[];
   /** One for each source. */
@@ -75,7 +75,7 @@ export class ImportRun {
     this.#state = { ...records.before };
   }
 
-  /** Rejects with CommandError if the checkpoint is of another import, or cannot be written. */
+  /** Rejects with CommandError if the checkpoint belongs to another import, or cannot be written. */
   static async open(session: Session, job: Job, plan: ImportPlan, options: RunOptions): Promise<ImportRun> {
     const canResume = plan.sources.every(({ bytes }) => bytes !== undefined);
     // A pipe cannot be read again, so its rejected lines must not replace those of an earlier import.
@@ -209,7 +209,7 @@ function baseOf({ table, paths, sources }: ImportPlan): string {
   return `${table.TableName}-${digestOf(names).slice(0, 8)}`;
 }
 
-/** For a single file, this is what 0.1.0 wrote, so that its imports can resume. */
+/** Identifies the input in a checkpoint. A single file keeps the format of 0.1.0, so old imports can resume. */
 function identityOf(
   { sources }: ImportPlan,
   { format, types = "", encoding }: RunOptions,

@@ -22,7 +22,7 @@ import { Job } from "./job.js";
 import { keepHeapSmall } from "./small-heap.js";
 import { gunzip, sourcesOf, type Source } from "./source.js";
 
-/** A command keeps no other work waiting, so it gives a decoder more time than a node does. */
+/** The CLI blocks no other requests, so its time limit for decoding is longer than a node's. */
 const DECODING_TIME_FACTOR = 20;
 
 export interface ImportOptions extends RunOptions {

@@ -65,7 +65,7 @@ function localFile(name: string, signal: AbortSignal): Required<Source> {
   return { name, stats, bytes: stats.isFile() ? stats.size : undefined, open };
 }
 
-/** Follows links. The system ends a loop of them with an error. */
+/** Follows symbolic links. A link loop fails with an error from the operating system. */
 function filesIn(folder: string, signal: AbortSignal, files: Source[]): Source[] {
   for (const name of withFile(`read ${folder}`, () => readdirSync(folder))) {
     if (isHidden(name)) continue;

@@ -17,11 +17,11 @@ export interface Decoders {
   /** Rejects with InputError if the data is damaged. */
   readonly gunzip: (chunks: Chunks) => Chunks;
   readonly within: Within;
-  /** Of a file that has no byte order mark and is not clearly UTF-8, such as "windows-1252". Default: UTF-8. */
+  /** The fallback for a file that has no byte order mark and is not clearly UTF-8, such as "windows-1252". Default: UTF-8. */
   readonly encoding?: string | undefined;
 }
 
-/** Chunks whose start can be looked at before they are read. */
+/** A stream of chunks that supports peeking at its first bytes. */
 export class Lookahead implements Chunks {
   readonly #rest: AsyncIterator<Uint8Array>;
   #start: Uint8Array[] = [];
@@ -57,7 +57,7 @@ export class Lookahead implements Chunks {
 
 export interface Content {
   readonly text: Lookahead;
-  /** What was undone to get it, such as "gzip" and "utf-16le". */
+  /** The decoding steps that were applied, such as "gzip" and "utf-16le". */
   readonly layers: readonly string[];
 }
 
@@ -74,7 +74,7 @@ export async function contentOf(
   };
   const magic = hexOf(await text.peek(4), 4);
   if (magic.startsWith("1f8b")) undo("gzip", gunzip(text));
-  // A file may start with a frame that is to be skipped, as those of pzstd do.
+  // A file may start with a skippable frame, as pzstd's output does.
   else if (/^(28b52ffd|5.2a4d18)/.test(magic))
     undo("zstd", (await import("../../../core/formats/zstd.js")).unzstd(text, within));
   const marked = { fffe: "utf-16le", feff: "utf-16be", efbb: "utf-8" }[hexOf(await text.peek(2), 2)];

@@ -1,4 +1,4 @@
-/** Finds out the format of a file from its start. The table's partition key tells an item from whatever surrounds it. */
+/** Detects a file's format from its start. Items are recognized by the table's partition key. */
 import { InvalidInput, type Within } from "../../../core/formats/invalid-input.js";
 import { ValueSplitter } from "../../../core/formats/value-splitter.js";
 import type { Item, TableDescription } from "../api.js";
@@ -12,7 +12,7 @@ import { documentFormat, hasKey, notItems, objectsFormat, type JsonTarget } from
 import { modelFormat, tablesOfModel } from "./workbench.js";
 
 export const INCREMENTAL = "an incremental export, which has changes instead of items; import a full export";
-/** By the file's first bytes, in hexadecimal. */
+/** Keyed by the file's first bytes, in hexadecimal. */
 const BINARY_FORMATS: readonly (readonly [RegExp, string])[] = [
   [/^504b0304/, "a ZIP archive or a workbook such as .xlsx; unpack it, or save it as CSV"],
   [/^d0cf11e0/, "an Excel workbook; save it as CSV"],
@@ -38,7 +38,7 @@ const TEXT_FORMATS: readonly (readonly [RegExp, string])[] = [
 const ION_START = /^(\$ion_|\{\s*'?Item'?\s*:)/;
 
 export interface FormatOptions {
-  /** Reads the file like this even if it does not look like it. */
+  /** Forces this format instead of detecting one. */
   readonly format?: FileFormat | "ion" | undefined;
   /** For the columns of CSV that are not strings. */
   readonly types?: ColumnTypes | undefined;

@@ -3,7 +3,7 @@ import { InputError } from "../values.js";
 import { Lookahead, type InputFile } from "./content.js";
 import { INCREMENTAL } from "./detect.js";
 
-/** What exports, Spark and earlier imports leave beside the data. */
+/** Metadata files from exports, Spark and earlier imports. */
 const SIDE_FILE =
   /(^|\/)(manifest-(files|summary)\.(json|md5|checksum)|_started|_SUCCESS)$|\.(rejects\.jsonl|checkpoint(\.new)?)$/;
 const OF_EXPORT = /^(manifest-(files|summary)\.json|_started)$/;

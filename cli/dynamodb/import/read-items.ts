@@ -21,7 +21,7 @@ const HEAD_TEXT_BYTES = 16 << 10;
 const NOTES_MAX = 10;
 
 export interface ReadOptions extends Decoders, FormatOptions {
-  /** Gets what the user should know about the file besides its bad records, such as a part that was skipped. */
+  /** Receives warnings other than bad records, such as a skipped part of the file. */
   readonly onNote: (text: string) => void;
   readonly signal?: AbortSignal;
 }

@@ -47,7 +47,7 @@ const importSchema = loadSchema.extend({
   /** The job continues with the file at this index, after this line. */
   file: z.number(),
   line: z.number(),
-  /** And after this many items of the next line. Release 0.1.0 drops this, and reports such a line as invalid. */
+  /** The number of items already read from the next line. Release 0.1.0 drops this, and reports such a line as invalid. */
   part: z.number().optional(),
   /** The size of the lines read so far, after decompression. */
   processedBytes: z.number(),
@@ -79,7 +79,7 @@ const bulkLoadSchema = loadSchema.extend({
   readBytes: z.number(),
   /** The term of the first attempt. Nothing is written before it is saved. */
   firstTerm: z.number().optional(),
-  /** The number of complete batches, and that of their last record. */
+  /** The number of completed batches, and the number of the last record in them. */
   batchCount: z.number(),
   lastRecord: z.number(),
   hasDamagedFile: z.boolean().optional(),

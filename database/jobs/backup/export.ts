@@ -81,7 +81,7 @@ class ExportRun {
     if (job.state.second === undefined)
       await this.#run.save({ state: { ...job.state, second: point.second } });
     if (after === undefined) {
-      // While a volume is not mounted, the job must wait, and not take its bucket for missing (B18).
+      // If a volume is not mounted, the job must wait instead of reporting a missing bucket (B18).
       await backup.stores.requireEverywhere(signal);
       await this.#put(exportFileName(job, "_started"), new Uint8Array());
     }

@@ -45,7 +45,7 @@ const VALUE_PROBLEMS: readonly (readonly [RegExp, string])[] = [
 
 export interface InputSpec
   extends BucketPlace, Pick<ImportRequest, "InputFormat" | "InputFormatOptions" | "InputCompressionType"> {
-  /** Of the files that the caller was allowed to read. */
+  /** Identifies the files that the caller was allowed to read. */
   readonly filesDigest: string;
   /** The prefix of the job's own output, which is not input. */
   readonly except?: string;
@@ -55,7 +55,7 @@ export interface InputSpec
 export interface RecordHandlers {
   /** `parse` is undefined for a blank line, and throws InvalidInput. */
   onRecord(record: InputRecord, parse: (() => ParsedRecord) | undefined): Promise<void> | void;
-  /** Called after each few kilobytes. */
+  /** Called after each chunk of input, which is a few kilobytes. */
   onChunk(): Promise<void>;
 }
 
@@ -141,7 +141,7 @@ export class InputFiles {
     }
   }
 
-  /** Throws ObjectStoreError unless the file has its listed size. The next attempt finds out whether it was changed. */
+  /** Throws ObjectStoreError if the file's size differs from the listing. The next attempt checks whether the file changed. */
   async *#counted(file: ListedObject, chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     let leftBytes = file.bytes;
     for await (const chunk of chunks) {

@@ -31,7 +31,7 @@ const BATCH_BYTES_MAX = 4 * 1024 * 1024;
 const NUMBERS_PER_FILE = 2 ** 37;
 const USAGE_BYTES_MIN = 1_024;
 const REASON_LENGTH_MAX = 1_000;
-/** A table can lose and gain indexes without end, and the job's record must stay small. */
+/** Indexes can be added and removed any number of times, but the job's record must stay small. */
 const COUNTED_INDEXES_MAX = 64;
 
 type Options = Omit<LoadOptions, "sweepTable">;
@@ -239,7 +239,7 @@ class BulkLoad {
     this.#stopIfCanceled();
   }
 
-  /** Call it only while no attempt can have begun a batch that is not counted (B25). */
+  /** Call this only when every batch that any attempt has started has been counted (B25). */
   #stopIfCanceled(): void {
     if (this.#run.job.isCanceling === true) throw canceled();
   }

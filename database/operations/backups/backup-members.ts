@@ -11,7 +11,7 @@ import type { Action } from "../permissions/table-permissions.js";
 const ARN_LENGTHS = { lengthMin: 37, lengthMax: 1024 };
 export const BACKUP_ARN: Shape = { kind: "string", required: true, ...ARN_LENGTHS };
 
-/** Builds the error that these operations have in DynamoDB for members that do not fit together. */
+/** Builds DynamoDB's error for an invalid combination of parameters. */
 export function invalidRequest(what: string): CoveyError {
   return validationError(`Invalid Request: ${what}`);
 }

@@ -29,7 +29,7 @@ import { bulkDescription } from "./bulk-description.js";
 type StartRequest = BulkLoadState["request"] & { readonly TableName: string };
 
 const PREFIX: Shape = { kind: "string", lengthMin: 3, lengthMax: 1024 };
-/** The longest that the rest of a report's name can be. */
+/** The maximum length of a report's name after the prefix. */
 const REPORT_SUFFIX = "x".repeat(80);
 const PLACE = { S3BucketOwner: S3_BUCKET_OWNER, S3Bucket: S3_BUCKET, S3KeyPrefix: PREFIX };
 const NO_PROGRESS = {

@@ -100,7 +100,7 @@ export class KafkaCluster {
     await this.read(topic);
   }
 
-  /** Returns all messages of a topic, those of each partition in their order. Waits while it is unavailable. */
+  /** Returns all messages of a topic, in order within each partition. Waits until the topic is available. */
   read(topic: string): Promise<TopicMessage[]> {
     return vi.waitFor(() => this.#admin((admin) => readTopic(admin, topic)), WAIT);
   }
@@ -164,7 +164,7 @@ export class KafkaCluster {
     const flags = [...CHEAP_JVM, `-Djava.io.tmpdir=${path}`, "-cp", join(KAFKA_FOLDER, "*")];
     const child = spawn("java", [...flags, ...args], { cwd: path, stdio: ["ignore", "ignore", "pipe"] });
     const closed = once(child, "close");
-    // The formatter ends by itself.
+    // Kafka's storage formatter exits on its own, so it needs no guard.
     const guard =
       readyText === undefined ? undefined : new Guard(`kill -KILL "$1" 2> /dev/null`, String(child.pid));
     this.#kills.set(i, async () => void (await Promise.all([guard?.run(), closed])));

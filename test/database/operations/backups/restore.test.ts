@@ -364,7 +364,7 @@ describe("the bulk writes that fill a restored table", () => {
     const large = item("a", { g: { S: "x" }, v: { S: "\u0001".repeat(390_000) } });
     const node = await withSource([large], ["global g:S - KEYS_ONLY"]);
     const indexes = Array.from({ length: 14 }, (_, i) => globalIndex(`index${i} g:S - ALL`).index);
-    // A point in time is restored with the indexes that the table has now.
+    // A point-in-time restore uses the table's current indexes.
     const RestoreDateTime = node.database.backup.archives.end;
     await node.run("DeleteItem", { TableName: "Source", Key: item("a") });
     for (const Create of indexes)
