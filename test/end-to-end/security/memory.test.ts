@@ -69,7 +69,9 @@ it(
         expect((await client.send(get)).Item).toEqual(key);
       }
       await attacks.shown(/^every compressed request got a response$/);
-      // The attackers are still connected, so the node itself must release the memory.
+      // While the attackers keep querying, some response is almost always on its way. Frozen, they send nothing new
+      // but stay connected, so the node itself must release the memory.
+      attacks.signal("SIGSTOP");
       for (const share of ["messages", "responses"])
         await untilMetric(
           `what is held of ${share}`,
