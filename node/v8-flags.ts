@@ -10,6 +10,9 @@
  *
  * A collection waits for all its helper threads. Node.js starts four, and on a busy machine some of them wait for a
  * core. With one helper, collections under a load of large requests take half as long.
+ *
+ * The memory reducer runs a full collection when the load pauses. That drops the hidden classes of per-request objects,
+ * and the optimized code that uses them, so requests then cost up to three times as much for several seconds.
  */
 export const V8_FLAGS: readonly string[] = [
   "--initial-old-space-size=256",
@@ -17,4 +20,5 @@ export const V8_FLAGS: readonly string[] = [
   "--semi-space-growth-factor=16",
   "--max-semi-space-size=64",
   "--v8-pool-size=1",
+  "--no-memory-reducer",
 ];

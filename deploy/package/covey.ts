@@ -1,4 +1,4 @@
-#!/usr/bin/env -S node --initial-old-space-size=256 --min-semi-space-size=4 --semi-space-growth-factor=16 --max-semi-space-size=64 --v8-pool-size=1
+#!/usr/bin/env -S node --initial-old-space-size=256 --min-semi-space-size=4 --semi-space-growth-factor=16 --max-semi-space-size=64 --v8-pool-size=1 --no-memory-reducer
 /** The `covey` command. It runs the bundled `node/main.ts` through the code cache. */
 import { join } from "node:path";
 import { CachingLoader } from "./caching-loader.js";
