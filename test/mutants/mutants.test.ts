@@ -1,6 +1,7 @@
 /** Checks only that every patch still applies. `npm run test:long mutants` runs the mutants. */
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { NEXT_RELEASE_PATCHES } from "../end-to-end/upgrade/next-release.js";
 import { ALL_MUTANTS as all, KNOWN_SEEDS, KNOWN_TESTS } from "./all-mutants.js";
 import { patched } from "./mutant.js";
 import { patchedSources, readSources } from "./mutant-runner.js";
@@ -25,4 +26,9 @@ describe("the patches that inject bugs for mutation testing", () => {
     expect(() => patched("x x", patch)).toThrow(/holds 2 times/);
     expect(() => patched("", patch)).toThrow(/holds 0 times/);
   });
+});
+
+test("the patches that build the next release for the upgrade test apply to the current source", () => {
+  for (const patch of NEXT_RELEASE_PATCHES)
+    expect(patched(readFileSync(patch.file, "utf8"), patch)).toContain(patch.to);
 });
