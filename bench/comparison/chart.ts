@@ -28,7 +28,7 @@ export function cpuChart(runs: readonly Run[]): string {
       shapes.push(text(BARS.left - 10, y + 13, `${nodesOf(run)}, ${workloadName(result)}`, END));
       for (const server of result.servers.filter((one) => others.includes(one))) {
         const { value, low, high } = server.ratios!.cpu!;
-        const label = value.toFixed(2) + (markOf(server) || markOf(result.servers[0]!));
+        const label = numberText(value, 2) + (markOf(server) || markOf(result.servers[0]!));
         shapes.push(
           bar(BARS.left, y, x(value) - BARS.left, 1 + names.indexOf(server.name)),
           line(`M${x(low)} ${y + 4}v8m0 -4H${x(high)}m0 -4v8`, "#222"),
