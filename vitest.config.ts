@@ -1,6 +1,7 @@
 import { defineConfig } from "vitest/config";
 import { builtModules } from "./test/harness/built-modules.js";
 import { IS_LONG } from "./test/harness/mode.js";
+import { SlowestFirst } from "./test/harness/sequencer.js";
 import { SummaryReporter } from "./test/harness/summary-reporter.js";
 import { patchPlugins } from "./test/mutants/scripted-test.js";
 import { HEAP_FLAGS } from "./test/simulator/seeds/heap-flags.js";
@@ -67,6 +68,7 @@ export default defineConfig({
     },
     // The suite must pass on a two-core machine.
     maxWorkers: 2,
+    sequence: { sequencer: SlowestFirst },
     projects: [
       {
         extends: true,
