@@ -3,8 +3,8 @@ import { conditionsOf, costTable, tableOf } from "./document.js";
 import type { Run } from "./plan.js";
 import { numberText } from "./summary.js";
 
-/** What a write cost more on twelve nodes than on three (ADR 0023). */
-const LARGE_CLUSTER_MICROSECONDS = 450;
+/** The CPU of a write on twelve nodes, as a multiple of that on three (docs/performance.md). */
+const LARGE_CLUSTER_FACTOR = 1.8;
 const READ_MARGIN = 1.25;
 const PLAN_STEP_MICROSECONDS = 50;
 const BUSY_SHARE = 0.6;
@@ -27,7 +27,7 @@ const DOLLARS = {
 export function sizingBlocks(run: Run): Record<string, string> {
   const resultOf = (name: string) => run.results.find(({ operation }) => operation === name)!;
   const cpuOf = (name: string) => resultOf(name).servers[0]!.cpu!.value;
-  const write = roundUp(cpuOf("PutItem") + LARGE_CLUSTER_MICROSECONDS, PLAN_STEP_MICROSECONDS);
+  const write = roundUp(cpuOf("PutItem") * LARGE_CLUSTER_FACTOR, PLAN_STEP_MICROSECONDS);
   const read = roundUp(cpuOf("GetItemStrong") * READ_MARGIN, PLAN_STEP_MICROSECONDS);
   const { peerBytes, diskBytes, syncs } = resultOf("PutItem").traffic!;
   const coreRate = (BUSY_SHARE * 1e6) / write;
