@@ -34,6 +34,8 @@ export class RawClient {
   readonly closed: Promise<void>;
   #isClosed = false;
   #received: Buffer[] = [];
+  /** How many more bytes the current response needs. Joining the chunks before then would take quadratic time. */
+  #missingBytes = 0;
   #heard: () => void = () => undefined;
 
   static async connect(port: number): Promise<RawClient> {
@@ -48,6 +50,7 @@ export class RawClient {
     socket.on("error", () => undefined); // Ignore errors. A `close` event follows.
     socket.on("data", (chunk: Buffer) => {
       this.#received.push(chunk);
+      this.#missingBytes -= chunk.length;
       this.#heard();
     });
     this.closed = new Promise((resolve) => {
@@ -94,6 +97,7 @@ export class RawClient {
   }
 
   #take(): RawResponse | undefined {
+    if (this.#missingBytes > 0) return undefined;
     const bytes = this.#received.length === 1 ? this.#received[0]! : Buffer.concat(this.#received);
     this.#received = bytes.length > 0 ? [bytes] : [];
     const headEnd = bytes.indexOf("\r\n\r\n");
@@ -101,7 +105,8 @@ export class RawClient {
     const head = bytes.toString("latin1", 0, headEnd);
     const length = Number(/\r\nContent-Length: (\d+)/i.exec(head)?.[1] ?? 0);
     const end = headEnd + 4 + length;
-    if (bytes.length < end) return undefined;
+    this.#missingBytes = end - bytes.length;
+    if (this.#missingBytes > 0) return undefined;
     this.#received = bytes.length > end ? [bytes.subarray(end)] : [];
     const body = bytes.subarray(headEnd + 4, end);
     return { status: Number(head.slice(9, 12)), head, body, text: body.toString() };
