@@ -3,7 +3,7 @@ import { conditionsOf, costTable, tableOf } from "./document.js";
 import type { Run } from "./plan.js";
 import { numberText } from "./summary.js";
 
-/** The CPU of a write on twelve nodes, as a multiple of that on three (docs/performance.md). */
+/** How many times as much CPU a write takes on twelve nodes as on three (docs/performance.md). */
 const LARGE_CLUSTER_FACTOR = 1.8;
 const READ_MARGIN = 1.25;
 const PLAN_STEP_MICROSECONDS = 50;

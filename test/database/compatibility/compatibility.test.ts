@@ -141,7 +141,7 @@ describe("the DynamoDB operations in the AWS SDK", () => {
     },
   );
 
-  it("fail with UnknownOperationException if they are not implemented", async () => {
+  it("fail with UnknownOperationException if Covey does not offer them", async () => {
     const node = new SingleNode();
     for (const name of [...SDK_REQUESTS.keys()].filter((one) => !BUILT.includes(one)))
       expect((await node.error(name, {})).code).toBe("UnknownOperationException");
