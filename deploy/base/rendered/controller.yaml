@@ -71,7 +71,7 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: controller
         # Every change of the StatefulSet starts a new pod, so `helm --wait` waits until the change is done.
-        checksum/stateful-set: "7582fd4266d05513e80a8bc08f7190acca7ca31d1ca92cf2daee192f3a64d092"
+        checksum/stateful-set: "d624f55301f27179301be05b9db666df67190500240214559f06c3d5515df077"
     spec:
       # Otherwise a Service called covey-http would set COVEY_HTTP_PORT.
       enableServiceLinks: false
@@ -90,7 +90,7 @@ spec:
         - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
       containers:
         - name: controller
-          image: "covey:0.1.0"
+          image: "covey:0.2.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -121,7 +121,7 @@ spec:
         # Keeps an access key in a file, so that the controller itself needs no cluster secret. It cannot be an init
         # container: it needs the cluster, which the controller starts.
         - name: key
-          image: "covey:0.1.0"
+          image: "covey:0.2.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

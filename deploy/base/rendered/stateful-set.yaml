@@ -63,7 +63,7 @@ spec:
                     app.kubernetes.io/component: node
       containers:
         - name: covey
-          image: "covey:0.1.0"
+          image: "covey:0.2.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

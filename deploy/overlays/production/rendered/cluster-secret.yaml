@@ -37,7 +37,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: provision
-          image: "covey:0.1.0"
+          image: "covey:0.2.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

@@ -30,7 +30,7 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: controller
         # Every change of the StatefulSet starts a new pod, so `helm --wait` waits until the change is done.
-        checksum/stateful-set: "1aec7277b458267a9b8bf0fa8405dfeeae3a6b45d6fb7d3d50aae882c07e3421"
+        checksum/stateful-set: "6b5fc8ccc189cd6f322ab6f1e14bb48bf2ea59fedd12607b24fa5ea24ea60087"
     spec:
       # Otherwise a Service called covey-http would set COVEY_HTTP_PORT.
       enableServiceLinks: false
@@ -49,7 +49,7 @@ spec:
         - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
       containers:
         - name: controller
-          image: "covey:0.1.0"
+          image: "covey:0.2.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -80,7 +80,7 @@ spec:
         # Keeps an access key in a file, so that the controller itself needs no cluster secret. It cannot be an init
         # container: it needs the cluster, which the controller starts.
         - name: key
-          image: "covey:0.1.0"
+          image: "covey:0.2.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
