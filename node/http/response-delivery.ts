@@ -34,5 +34,6 @@ export function deliverResponse(
   };
   response.once("finish", end);
   // Listen on the socket too, because a response that is queued behind another emits no event when the socket closes.
-  socket.once("close", end);
+  // The server limits that queue, so turn off Node's warning, which any client could use to fill the log.
+  socket.setMaxListeners(0).once("close", end);
 }

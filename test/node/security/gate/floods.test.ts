@@ -168,6 +168,8 @@ it("the gossip port keeps serving requests despite many idle connections and an 
 it.each(["", "Expect: nothing\r\n"])(
   "the DynamoDB and admin ports close a connection that pipelines too many requests (extra header: %j)",
   async (header) => {
+    const warn = vi.spyOn(process, "emitWarning");
+    onTestFinished(() => warn.mockRestore());
     for (const port of [await startAdmin(world), (await startEndpoint({ tls: undefined })).port]) {
       const client = await RawClient.connect(port);
       const request = `GET /livez HTTP/1.1\r\nHost: a\r\n${header}\r\n`;
@@ -179,6 +181,7 @@ it.each(["", "Expect: nothing\r\n"])(
       await client.closed;
       expect(client.unread().match(/HTTP\/1/g)!.length).toBeLessThan(100);
     }
+    expect(warn).not.toHaveBeenCalled();
   },
 );
 
