@@ -51,12 +51,13 @@ jobs:
             docs,
             compose,
             soak,
+            soak-regions,
           ]
     env:
       NAME: ${{ matrix.name }}
     steps:
       - uses: actions/checkout@v6
-        # `growth` builds release 0.1.0 from the history.
+        # `growth` and `upgrade` build release 0.1.0 from the history.
         with: { persist-credentials: false, fetch-depth: 0 }
       - uses: ./.github/actions/setup
       - run: sudo env "PATH=$PATH" .ci/install

@@ -10,6 +10,7 @@ import { checkAtRest } from "./final-checks.js";
 import { Load } from "./load/load.js";
 import type { LoadReport } from "./load/messages.js";
 import { nemesisNamed } from "./nemeses/all.js";
+import type { FaultContext, Nemesis } from "./nemeses/nemesis.js";
 import { TOPOLOGY_CHANGES } from "./nemeses/topology.js";
 import type { PlannedFault } from "./schedule.js";
 
@@ -136,27 +137,36 @@ async function strikeAll(
   struck: InjectedFault[],
 ): Promise<void> {
   const endMs = Date.now() + durationMs;
-  for (const { nemesis, holdMs, seed } of faults) {
+  for (const fault of faults) {
     if (Date.now() >= endMs) return;
-    const { strike, isSurvivable } = nemesisNamed(nemesis);
-    const random = new SeededRandom(seed);
-    const nodes = shuffle(random, [...members]);
-    const fromMs = Date.now();
-    let heldUntilMs: number | undefined;
-    const hold = async (): Promise<void> => {
-      await delay(holdMs);
-      heldUntilMs = Date.now();
-    };
-    const proof = await strike({ cluster, nodes, random, hold }).catch((error: unknown) => {
-      throw new Error(`${nemesis}: ${(error as Error).message}`, { cause: error });
-    });
-    heldUntilMs ??= Date.now();
-    await cluster.untilReady(members);
-    const readyAtMs = Date.now();
-    struck.push({ nemesis, isSurvivable, proof, fromMs, heldUntilMs, readyAtMs });
-    say(`${nemesis}: ${proof}; ready ${((readyAtMs - heldUntilMs) / 1_000).toFixed(1)} s after`);
+    const random = new SeededRandom(fault.seed);
+    const target = { cluster, nodes: shuffle(random, [...members]), random };
+    struck.push(await inject(nemesisNamed(fault.nemesis), target, fault.holdMs, say));
     await load.more(CALM_OPERATIONS);
   }
+}
+
+/** Injects a fault, heals it after `holdMs`, and resolves when the target's nodes are ready again. */
+export async function inject(
+  { name, strike, isSurvivable }: Nemesis,
+  target: Omit<FaultContext, "hold">,
+  holdMs: number,
+  say: RunOptions["say"],
+): Promise<InjectedFault> {
+  const fromMs = Date.now();
+  let heldUntilMs: number | undefined;
+  const hold = async (): Promise<void> => {
+    await delay(holdMs);
+    heldUntilMs = Date.now();
+  };
+  const proof = await strike({ ...target, hold }).catch((error: unknown) => {
+    throw new Error(`${name}: ${(error as Error).message}`, { cause: error });
+  });
+  heldUntilMs ??= Date.now();
+  await target.cluster.untilReady(target.nodes);
+  const readyAtMs = Date.now();
+  say(`${name}: ${proof}; ready ${((readyAtMs - heldUntilMs) / 1_000).toFixed(1)} s after`);
+  return { nemesis: name, isSurvivable, proof, fromMs, heldUntilMs, readyAtMs };
 }
 
 /** Runs topology changes one after another, concurrently with the faults. */

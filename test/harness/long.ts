@@ -121,8 +121,9 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     command: endToEnd("topology/bootstrap.test.ts", "topology/growth.test.ts", "topology/changes.test.ts"),
   },
   upgrade: {
-    summary: "upgrades to a build with new formats under load, rolls back, upgrades again and finishes",
-    command: endToEnd("upgrade"),
+    summary:
+      "upgrades from release 0.1.0, and to a build with new formats, under load and with a rollback (git)",
+    command: tests("long/upgrade.test.ts", "end-to-end/upgrade"),
   },
   cores: {
     summary:
@@ -163,6 +164,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
   docs: {
     summary: "runs the code blocks of the documentation, builds the site and checks its links (Linux)",
     command: tests("end-to-end/docs", "long/site.test.ts"),
+  },
+  "soak-regions": {
+    summary: "runs two regions with every feature under faults for 90 minutes, and writes soak.svg (root)",
+    command: tests("long/soak"),
   },
   soak: {
     summary: "watches memory and pauses for an hour, with 5 GB of data (Linux)",

@@ -1,3 +1,5 @@
+import { signedFetch } from "./signed-fetch.js";
+
 /**
  * Timeout for fetching a page. It is far longer than any page should take, so it only catches nodes that do not respond
  * at all.
@@ -9,7 +11,7 @@ const TIMEOUT_MS = 60_000;
  * keep-alive connection just as the request is sent.
  */
 export function adminPage(url: string, init: RequestInit = {}): Promise<Response> {
-  return fetch(url, {
+  return signedFetch(url, {
     signal: AbortSignal.timeout(TIMEOUT_MS),
     ...init,
     headers: { ...(init.headers as Record<string, string>), connection: "close" },

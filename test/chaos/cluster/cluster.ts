@@ -2,9 +2,16 @@
  * The cluster under test, made of hosts on a private network. Some bootstrap the cluster and the rest are spares that
  * can join later. All faults are injected through this class, and everything is cleaned up when the process exits.
  */
+import { mkdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { administratorKey } from "../../../access/secret/administrator.js";
+import { parseSecrets } from "../../../access/secret/cluster-secret.js";
+import { authorityCertificates } from "../../../access/tls/authority.js";
+import { ensureSecretFile } from "../../../node/security/secret-file.js";
 import { adminPage } from "../../support/admin-page.js";
 import { faketimeLibrary, removeFaketimeFiles } from "../../support/faketime.js";
 import { TemporaryDirectory } from "../../support/guard.js";
+import { signIn, type Access } from "../../support/signed-fetch.js";
 import { SyncShim } from "../../support/sync-shim.js";
 import { Gateway } from "../../support/network/gateway.js";
 import { Network } from "../../support/network/network.js";
@@ -28,6 +35,11 @@ export interface ClusterOptions {
   readonly settings?: Readonly<Record<string, string>>;
   /** See `HostOptions`. */
   readonly build?: string | undefined;
+  /**
+   * Makes it a secured cluster with an object store, on a network that it shares with other regions. The network must
+   * have `CLIENT_HOST`, and the caller removes it.
+   */
+  readonly region?: { readonly name: string; readonly network: Network };
 }
 
 /** A node's status report on itself and its peers. */
@@ -40,6 +52,10 @@ export class Cluster {
   readonly network: Network;
   readonly shim: SyncShim;
   readonly #directory = new TemporaryDirectory("covey-chaos-");
+  /** Only a region has these two paths. */
+  readonly secretFile = join(this.#directory.path, "cluster-secret");
+  readonly objectStore = join(this.#directory.path, "buckets");
+  readonly #isRegion: boolean;
   readonly #hosts = new Map<string, Host>();
   readonly #gateway: Gateway;
   readonly #admin = new Map<string, string>();
@@ -48,8 +64,12 @@ export class Cluster {
   static async start(options: ClusterOptions): Promise<Cluster> {
     const cluster = new Cluster(options);
     try {
-      for (const name of cluster.names)
-        cluster.#admin.set(name, `http://${await cluster.#gateway.to(name, PORTS.admin)}`);
+      for (const name of cluster.names) cluster.#admin.set(name, await cluster.localUrl(name, "admin"));
+      if (cluster.#isRegion) {
+        mkdirSync(cluster.objectStore);
+        await ensureSecretFile(cluster.secretFile);
+        signIn([...cluster.#admin.values()], cluster.access!);
+      }
       const initialMembers = cluster.names.slice(0, options.initialMembers);
       for (const name of initialMembers) cluster.host(name).launch();
       await cluster.untilReady(initialMembers);
@@ -61,10 +81,15 @@ export class Cluster {
     }
   }
 
-  private constructor({ initialMembers, spares, partitions, settings = {}, build }: ClusterOptions) {
-    const names = Array.from({ length: initialMembers + spares }, (_, i) => `node-${i + 1}`);
+  private constructor({ initialMembers, spares, partitions, settings = {}, build, region }: ClusterOptions) {
+    const names = Array.from(
+      { length: initialMembers + spares },
+      (_, i) => `${region?.name ?? "node"}-${i + 1}`,
+    );
     this.shim = new SyncShim();
-    this.network = new Network([...names, CLIENT_HOST]);
+    this.#isRegion = region !== undefined;
+    this.network = region?.network ?? new Network([CLIENT_HOST]);
+    for (const name of names) this.network.add(name);
     this.#gateway = new Gateway(this.network, CLIENT_HOST);
     const clockLibrary = faketimeLibrary("libfaketimeMT")!;
     for (const [i, name] of names.entries()) {
@@ -77,7 +102,14 @@ export class Cluster {
         COVEY_PARTITIONS: String(partitions),
         COVEY_SEEDS: names.map((seed) => `${seed}:${PORTS.gossip}`).join(","),
         COVEY_ADVERTISE_HOST: name,
-        COVEY_INSECURE: "true",
+        ...(region === undefined
+          ? { COVEY_INSECURE: "true" }
+          : {
+              COVEY_REGION: region.name,
+              COVEY_CLUSTER_SECRET_FILE: this.secretFile,
+              COVEY_OBJECT_STORE: this.objectStore,
+              COVEY_AUDIT_LOG_FILE: join(this.#directory.path, `${name}.audit`),
+            }),
         COVEY_HOST: "0.0.0.0",
         ...settings,
       };
@@ -93,6 +125,13 @@ export class Cluster {
 
   get running(): readonly string[] {
     return this.names.filter((name) => this.host(name).isRunning);
+  }
+
+  /** The administrator's access to a secured cluster. */
+  get access(): Access | undefined {
+    if (!this.#isRegion) return undefined;
+    const secrets = parseSecrets(readFileSync(this.secretFile, "utf8"));
+    return { ca: authorityCertificates(secrets), credentials: administratorKey(secrets[0]!) };
   }
 
   host(name: string): Host {
@@ -114,10 +153,15 @@ export class Cluster {
     return this.#admin.get(name)!;
   }
 
+  /** Forwards a local port to a node's port, and resolves to its URL. */
+  async localUrl(name: string, port: "http" | "admin"): Promise<string> {
+    return this.#url(await this.#gateway.to(name, PORTS[port]));
+  }
+
   /** Returns the nodes' client endpoints on the cluster's network. */
   endpoints(names: readonly string[]): { readonly http: string[]; readonly grpc: string[] } {
     return {
-      http: names.map((name) => `http://${name}:${PORTS.http}`),
+      http: names.map((name) => this.#url(`${name}:${PORTS.http}`)),
       grpc: names.map((name) => `${name}:${PORTS.grpc}`),
     };
   }
@@ -176,9 +220,13 @@ export class Cluster {
     this.#gateway.close();
     await Promise.all([...this.#hosts.values()].map((host) => host.remove()));
     removeFaketimeFiles();
-    await this.network.remove();
+    if (!this.#isRegion) await this.network.remove();
     await this.shim.remove();
     await this.#directory.remove();
+  }
+
+  #url(address: string): string {
+    return `${this.#isRegion ? "https" : "http"}://${address}`;
   }
 
   #probe(name: string, page: string): Promise<Response> {

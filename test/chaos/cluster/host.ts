@@ -7,12 +7,13 @@ import { closeSync, openSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { MALLOC_ENVIRONMENT } from "../../../node/malloc-environment.js";
+import { V8_FLAGS } from "../../../node/v8-flags.js";
 import { MAIN } from "../../support/local-nodes.js";
 import { LoopDisk } from "../../support/loop-disk.js";
 import type { Network } from "../../support/network/network.js";
 
 /** The disk image is sparse, so only written data takes up space. */
-const DISK_BYTES = 768 * 1024 * 1024;
+const DISK_BYTES = 2048 * 1024 * 1024;
 /** Maximum delay before a clock jump takes effect. libfaketime caches the clock file for this long. */
 const CLOCK_CACHE_SECONDS = 1;
 
@@ -60,7 +61,7 @@ export class Host {
     const [program, ...args] = [
       ...[...network.command(this.name), "env"],
       ...Object.entries(variables).map(([name, value]) => `${name}=${value}`),
-      ...[process.execPath, build ?? MAIN, "start", "--stop-with-parent"],
+      ...[process.execPath, ...V8_FLAGS, build ?? MAIN, "start", "--stop-with-parent"],
     ];
     const log = openSync(this.logFile, "a");
     const child = spawn(program!, args, { detached: true, stdio: ["pipe", log, log] });
@@ -77,6 +78,10 @@ export class Host {
 
   get isRunning(): boolean {
     return this.#process !== undefined;
+  }
+
+  get pid(): number {
+    return this.#process!.pid!;
   }
 
   /** Resolves when the node exits, with a description such as "exit code 0" or "signal SIGKILL". */
@@ -98,7 +103,7 @@ export class Host {
 
   /** The kernel's process state code, such as "S" (sleeping) or "T" (stopped). */
   get processState(): string {
-    const stat = readFileSync(`/proc/${this.#process!.pid}/stat`, "utf8");
+    const stat = readFileSync(`/proc/${this.pid}/stat`, "utf8");
     return stat.slice(stat.lastIndexOf(")") + 2, stat.lastIndexOf(")") + 3);
   }
 

@@ -8,6 +8,7 @@ import { CoveyClient } from "../../../client/index.js";
 import { CoveyError } from "../../../core/errors.js";
 import type { Item } from "../../../core/items/attribute-value.js";
 import { attempt } from "../../end-to-end/support/one-attempt.js";
+import type { Access } from "../../support/signed-fetch.js";
 
 export interface ApiResponse {
   readonly Item?: Item;
@@ -38,6 +39,9 @@ const ATTEMPT_MS = 2_500;
 const RETRY_MS_MAX = 400;
 const CONDITION_FAILED = "ConditionalCheckFailedException";
 
+/** A node whose clock is wrong refuses signatures. */
+const RETRYABLE = /Throttling|InvalidSignature/;
+
 export class HttpClient implements Client {
   readonly protocol = "HTTP";
   readonly #endpoints: readonly string[];
@@ -65,7 +69,7 @@ export class HttpClient implements Client {
       if (end.kind === "ok") return { kind: "ok", response: end.response as ApiResponse };
       if (end.kind === "failed" && end.why.includes(CONDITION_FAILED))
         return { kind: "unmet", item: (end.response as ApiResponse).Item };
-      if (end.kind === "failed" && end.why.startsWith("400") && !end.why.includes("Throttling"))
+      if (end.kind === "failed" && end.why.startsWith("400") && !RETRYABLE.test(end.why))
         throw new Error(`${operation} ${JSON.stringify(input)}: ${end.why}`);
       isUnknown ||= end.kind === "unknown";
       if (performance.now() > deadlineMs) return { kind: isUnknown ? "unknown" : "failed", why: end.why };
@@ -82,9 +86,10 @@ export class GrpcClient implements Client {
   readonly protocol = "gRPC";
   readonly #client: CoveyClient;
 
-  constructor(endpoints: readonly string[]) {
+  constructor(endpoints: readonly string[], access?: Access) {
     this.#client = new CoveyClient({
       endpoints,
+      ...(access && { tls: { ca: access.ca }, credentials: access.credentials }),
       requestTimeoutMs: OPERATION_MS,
       attemptTimeoutMs: ATTEMPT_MS,
     });

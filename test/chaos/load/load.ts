@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { REPOSITORY } from "../../support/local-nodes.js";
 import { until } from "../../end-to-end/support/waiting.js";
 import { CLIENT_HOST, type Cluster } from "../cluster/cluster.js";
-import type { FromLoad, LoadReport, ToLoad } from "./messages.js";
+import type { FromLoad, LoadOptions, LoadReport, LoadSettings, ToLoad } from "./messages.js";
 
 const PROGRAM = join(REPOSITORY, "dist/test/chaos/load/load-main.js");
 
@@ -17,16 +17,20 @@ export class Load {
   #report: LoadReport | undefined;
 
   /** Resolves once the table exists and the clients are using it. */
-  static async start(cluster: Cluster, nodes: readonly string[]): Promise<Load> {
-    const load = new Load(cluster, nodes);
+  static async start(cluster: Cluster, nodes: readonly string[], options: LoadOptions = {}): Promise<Load> {
+    const load = new Load(cluster, { ...options, ...cluster.endpoints(nodes), access: cluster.access });
     await load.#until("clients have started", () => load.#hasStarted);
     return load;
   }
 
-  private constructor(cluster: Cluster, nodes: readonly string[]) {
+  private constructor(cluster: Cluster, settings: LoadSettings) {
     this.#cluster = cluster;
-    const endpoints = JSON.stringify(cluster.endpoints(nodes));
-    const command = [...cluster.network.command(CLIENT_HOST), process.execPath, PROGRAM, endpoints];
+    const command = [
+      ...cluster.network.command(CLIENT_HOST),
+      process.execPath,
+      PROGRAM,
+      JSON.stringify(settings),
+    ];
     const [program, ...args] = command;
     this.#process = spawn(program!, args, { stdio: ["ignore", "inherit", "inherit", "ipc"] });
     this.#process.on("message", (message: FromLoad) => this.#take(message));

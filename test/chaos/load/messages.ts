@@ -1,5 +1,19 @@
 /** Messages between a run and its client process. */
+import type { Access } from "../../support/signed-fetch.js";
 import type { SlowWrite } from "./record.js";
+import type { WorkloadOptions } from "./workload.js";
+
+export interface LoadOptions extends WorkloadOptions {
+  /** If given, a webhook sink runs with these flags, and its deliveries are checked. */
+  readonly sinkFlags?: readonly string[];
+}
+
+/** The process's only argument, as JSON. */
+export interface LoadSettings extends LoadOptions {
+  readonly http: readonly string[];
+  readonly grpc: readonly string[];
+  readonly access: Access | undefined;
+}
 
 /** Stats for one second. Latencies cover only successful operations. */
 export interface SecondStats {

@@ -115,7 +115,10 @@ export const links: readonly Nemesis[] = [
   },
 ];
 
-function separate(strike: FaultContext, groupsOf: (strike: FaultContext) => string[][]): Promise<string> {
+export function separate(
+  strike: FaultContext,
+  groupsOf: (strike: FaultContext) => string[][],
+): Promise<string> {
   const { cluster, hold } = strike;
   const groups = groupsOf(strike);
   return dropping(cluster, async () => {

@@ -40,7 +40,7 @@ export function useBackupCluster(options: LocalNodesOptions = {}): () => BackupC
   afterAll(() => db?.destroy());
   return () => ({
     nodes: nodes(),
-    db: (db ??= balancedClient(nodes().http)),
+    db: (db ??= balancedClient(nodes().http, options.security === "full" ? nodes() : undefined)),
     store: environment["COVEY_OBJECT_STORE"]!,
   });
 }

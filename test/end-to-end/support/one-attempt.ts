@@ -1,4 +1,5 @@
 /** Sends a single HTTP request without SDK retries, so that tests see every outcome. */
+import { signedFetch } from "../../support/signed-fetch.js";
 
 /** Client-side timeout. It is longer than any node's request timeout, so it only fires if the node is unresponsive. */
 const TIMEOUT_MS = 120_000;
@@ -35,7 +36,7 @@ export async function attempt(
   timeoutMs: number = TIMEOUT_MS,
 ): Promise<RequestOutcome> {
   try {
-    const response = await fetch(endpoint, {
+    const response = await signedFetch(endpoint, {
       method: "POST",
       headers: {
         "content-type": "application/x-amz-json-1.0",

@@ -11,6 +11,15 @@ export class Program {
   readonly ended: Promise<number | null>;
   readonly #killAtExit = (): void => void this.#process.kill("SIGKILL");
 
+  /** Resolves to all that a program prints. Rejects if it ends with another exit code. */
+  static async run(file: string, args: readonly string[], exitCode = 0): Promise<string> {
+    const program = new Program(file, args);
+    const code = await program.ended;
+    const text = program.output + program.errors;
+    if (code !== exitCode) throw new Error(`${args.join(" ")} ended with ${code}\n${text}`);
+    return text;
+  }
+
   /** `file` is either absolute or relative to the build directory, such as "node/local-cluster.js". */
   constructor(file: string, args: readonly string[], environment: NodeJS.ProcessEnv = {}) {
     this.#process = spawn(process.execPath, [resolvePath(REPOSITORY, "dist", file), ...args], {

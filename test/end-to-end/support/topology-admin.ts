@@ -27,9 +27,9 @@ export class Refusal extends Error {
     this.code = code;
   }
 
-  /** Whether the error is transient, as when there is no leader or a restarted node has not reconnected yet. */
+  /** Whether the error is transient, as when there is no leader, a restarted node has not reconnected yet, or a node's clock is wrong. */
   get passes(): boolean {
-    return this.status >= 500 || this.code === "lostMajority";
+    return this.status >= 500 || this.code === "lostMajority" || this.code === "InvalidSignatureException";
   }
 }
 

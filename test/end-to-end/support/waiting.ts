@@ -20,3 +20,14 @@ export async function until(
     await delay(POLL_MS);
   }
 }
+
+/** Repeats an expensive check every second until it passes. Rejects with its last error on timeout. */
+export async function eventually<T>(check: () => Promise<T>): Promise<T> {
+  for (const deadlineMs = performance.now() + WAIT_MS; ; await delay(1_000)) {
+    try {
+      return await check();
+    } catch (error) {
+      if (performance.now() > deadlineMs) throw error;
+    }
+  }
+}

@@ -2,13 +2,14 @@
 import { once } from "node:events";
 import { connect, createServer, type AddressInfo, type Socket } from "node:net";
 import { pipeline } from "node:stream";
+import { adminPage } from "../../support/admin-page.js";
 import type { LocalNodes } from "../../support/local-nodes.js";
 
 export async function startLoadBalancer(nodes: LocalNodes): Promise<{ endpoint: string; stop(): void }> {
   const sockets = new Set<Socket>();
   let turn = 0;
   const isReady = (i: number): Promise<boolean> =>
-    fetch(`${nodes.admin[i]!}/readyz`).then(
+    adminPage(`${nodes.admin[i]!}/readyz`).then(
       ({ ok }) => ok,
       () => false,
     );
@@ -31,7 +32,7 @@ export async function startLoadBalancer(nodes: LocalNodes): Promise<{ endpoint: 
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   return {
-    endpoint: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    endpoint: `${new URL(nodes.http[0]!).protocol}//127.0.0.1:${(server.address() as AddressInfo).port}`,
     stop: () => {
       server.close();
       for (const socket of sockets) socket.destroy();

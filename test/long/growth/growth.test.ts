@@ -4,22 +4,22 @@
  * Method: three nodes of that release get 4 partitions and 1 GB. Under load, with a sink and PITR, they are upgraded one by one,
  * split to 8 partitions without faults, split to 16 with kills, and joined by two nodes with kills. ../README.md lists the parameters.
  */
-import { loadavg } from "node:os";
 import { setTimeout as delay } from "node:timers/promises";
-import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { TABLE } from "../../chaos/load/table.js";
 import { enableRecovery, untilRestorable, useBackupCluster } from "../../end-to-end/backup/harness.js";
 import { Program } from "../../end-to-end/support/program.js";
 import { ask, isAtRest } from "../../end-to-end/support/topology-admin.js";
-import { until, WAIT_MS } from "../../end-to-end/support/waiting.js";
+import { eventually, until, WAIT_MS } from "../../end-to-end/support/waiting.js";
 import { MemberLoad } from "../../end-to-end/topology/member-load.js";
 import { TemporaryDirectory } from "../../support/guard.js";
 import { MAIN } from "../../support/local-nodes.js";
 import { Receiver } from "../../support/receiver.js";
 import { tableRequest } from "../../support/tables.js";
+import { Ledger, LEDGER } from "../workloads/ledger.js";
+import { say } from "../workloads/say.js";
 import { buildFirstRelease } from "./first-release.js";
-import { Ledger, LEDGER } from "./ledger.js";
 import { probeDuring } from "./probe.js";
 
 type Topology = RouteOutput<"topology">;
@@ -101,11 +101,10 @@ it(
 
     say(await load.check());
     say(await ledger.check());
-    const delivered = () => receiver.requests.map(({ body }) => body.toString());
-    say(await vi.waitFor(() => load.checkWebhook(delivered()), { timeout: WAIT_MS, interval: 1_000 }));
+    say(await eventually(() => load.checkWebhook(receiver.bodies)));
     // A sink is a client, and the restore would yield to it.
     sink.signal("SIGKILL");
-    say(await ledger.checkPoint(await restore(second), second));
+    say(await ledger.checkRestore(second));
   },
 );
 
@@ -183,19 +182,6 @@ async function growWithKills(): Promise<void> {
   expect(shares.toSorted((a, b) => a - b)).toEqual([9, 9, 10, 10, 10]);
 }
 
-/** Resolves to the name of the restored table. */
-async function restore(second: number): Promise<string> {
-  const [{ db }, TableName] = [cluster(), "restored"];
-  await db.restoreTableToPointInTime({
-    SourceTableName: LEDGER,
-    TargetTableName: TableName,
-    RestoreDateTime: new Date(second * 1_000),
-    GlobalSecondaryIndexOverride: [],
-  });
-  while ((await db.describeTable({ TableName })).Table!.TableStatus !== "ACTIVE") await delay(1_000);
-  return TableName;
-}
-
 const namesOf = (length: number): string[] => Array.from({ length }, (_, i) => `node-${i + 1}`);
 
 const topologyAt = (i: number): Promise<Topology> => ask(cluster().nodes.admin[i]!, "/topology");
@@ -211,12 +197,6 @@ function untilAny(nodes: readonly number[], isSo: (topology: Topology) => boolea
 }
 
 /** Runs a command of this build, checks its exit code, and resolves to what it printed. */
-async function covey(command: string, exitCode = 0): Promise<string> {
-  const program = new Program(MAIN, [...command.split(" "), "--admin", cluster().nodes.admin[0]!]);
-  expect(await program.ended, program.output + program.errors).toBe(exitCode);
-  return program.output + program.errors;
-}
-
-function say(text: string): void {
-  console.log(`${new Date().toISOString().slice(11, 19)} (load average ${loadavg()[0]!.toFixed(1)}) ${text}`);
+function covey(command: string, exitCode = 0): Promise<string> {
+  return Program.run(MAIN, [...command.split(" "), "--admin", cluster().nodes.admin[0]!], exitCode);
 }

@@ -42,6 +42,7 @@ export class Ledger {
   readonly #counts = CLIENTS.map(() => 0);
   /** By receipt. */
   readonly #times = new Map<string, TimedWrite>();
+  #restores = 0;
 
   constructor(db: DynamoDB, bytes: number) {
     this.#db = db;
@@ -66,18 +67,32 @@ export class Ledger {
     return new Writer(CLIENTS.map((client) => (token) => this.#transact(client, token)));
   }
 
-  /** Checks the table, its index and its statistics after the transactions have stopped. Resolves to a summary. */
-  async check(): Promise<string> {
+  /** Checks the table, its index and its statistics after the transactions have stopped. `db` may be another region. Resolves to a summary. */
+  async check(db = this.#db): Promise<string> {
     const expected = this.#stateAfter(this.#counts);
-    expect(await this.#differences(expected, TableName), "the table").toEqual([]);
+    expect(await this.#differences(db, expected, TableName), "the table").toEqual([]);
     const soon = { timeout: WAIT_MS, interval: 1_000 };
-    await expect.poll(() => this.#differences(expected, TableName, "byN"), soon).toEqual([]);
-    const itemCount = async () => (await this.#db.describeTable({ TableName })).Table!.ItemCount;
+    await expect.poll(() => this.#differences(db, expected, TableName, "byN"), soon).toEqual([]);
+    const itemCount = async () => (await db.describeTable({ TableName })).Table!.ItemCount;
     await expect.poll(itemCount, soon).toBe(expected.size);
     return `${expected.size} items and their index rows are as ${this.#counts.join(" + ")} transactions left them`;
   }
 
-  /** Checks that table `restored` matches the source table at Unix time `second`. Resolves to a summary. */
+  /** Restores the table as it was at Unix time `second`, and calls `checkPoint`. */
+  async checkRestore(second: number): Promise<string> {
+    const restored = `restored-${++this.#restores}`;
+    await this.#db.restoreTableToPointInTime({
+      SourceTableName: TableName,
+      TargetTableName: restored,
+      RestoreDateTime: new Date(second * 1_000),
+      GlobalSecondaryIndexOverride: [],
+    });
+    while ((await this.#db.describeTable({ TableName: restored })).Table!.TableStatus !== "ACTIVE")
+      await delay(1_000);
+    return this.checkPoint(restored, second);
+  }
+
+  /** Checks that table `restored` matches the source table at Unix time `second`, and deletes it. Resolves to a summary. */
   async checkPoint(restored: string, second: number): Promise<string> {
     const counts = await forEachBounded(CLIENTS, 1, async (client) => {
       const read = { TableName: restored, Key: keyOf(`count-${client}`), ConsistentRead: true };
@@ -85,7 +100,11 @@ export class Ledger {
     });
     const receipts = counts.flatMap((count, client) => range(count).map((turn) => receiptOf(client, turn)));
     expectPoint(new Set(receipts), this.#times, aroundSecond(second));
-    expect(await this.#differences(this.#stateAfter(counts), restored), "the restored table").toEqual([]);
+    expect(
+      await this.#differences(this.#db, this.#stateAfter(counts), restored),
+      "the restored table",
+    ).toEqual([]);
+    await this.#db.deleteTable({ TableName: restored });
     return `the restored table is as the first ${counts.join(" + ")} transactions left it`;
   }
 
@@ -135,13 +154,14 @@ export class Ledger {
 
   /** Scans a table or an index, one page in memory at a time, and describes the first differences. */
   async #differences(
+    db: DynamoDB,
     expected: ReadonlyMap<string, number>,
     table: string,
     index?: string,
   ): Promise<string[]> {
     const [unseen, found] = [new Map(expected), new Array<string>()];
     const input = { TableName: table, IndexName: index, ConsistentRead: index === undefined };
-    for await (const { Items } of paginateScan({ client: this.#db }, input))
+    for await (const { Items } of paginateScan({ client: db }, input))
       for (const { payload, ...row } of Items!) {
         const id = row["id"]!.S!;
         const [n, text] = [unseen.get(id), textOfItem(row as never)];

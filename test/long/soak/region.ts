@@ -1,0 +1,55 @@
+/** One region of the soak test: a secured cluster from test/chaos, with its clients. */
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
+import type { DynamoDB } from "@aws-sdk/client-dynamodb";
+import { Cluster } from "../../chaos/cluster/cluster.js";
+import { balancedClient } from "../../end-to-end/support/balanced-client.js";
+import type { Network } from "../../support/network/network.js";
+
+const MEMBERS = 3;
+const SETTINGS = {
+  COVEY_JOIN_POLICY: "manual",
+  COVEY_BALLAST_SIZE: "16MiB",
+  COVEY_SCRUB_INTERVAL: "1m",
+  COVEY_BACKUP_INTERVAL: "1h",
+  // A large cache would still be filling at the end, which looks like a leak.
+  COVEY_CACHE_SIZE: "16MiB",
+};
+
+export interface Region {
+  readonly name: string;
+  readonly cluster: Cluster;
+  /** The permanent nodes. No fault restarts the first one, so that a leak has time to show. */
+  readonly members: readonly string[];
+  readonly spares: readonly string[];
+  /** The members' URLs for this process. */
+  readonly admin: readonly string[];
+  readonly http: readonly string[];
+  readonly secretFile: string;
+  readonly db: DynamoDB;
+}
+
+export async function startRegion(network: Network, name: string, partitions: number): Promise<Region> {
+  const cluster = await Cluster.start({
+    initialMembers: MEMBERS,
+    spares: 2,
+    partitions,
+    settings: SETTINGS,
+    region: { name, network },
+  });
+  const { names, secretFile, objectStore, access } = cluster;
+  mkdirSync(join(objectStore, "exports"));
+  const members = names.slice(0, MEMBERS);
+  const http = await Promise.all(members.map((member) => cluster.localUrl(member, "http")));
+  const admin = members.map((member) => cluster.admin(member));
+  return {
+    name,
+    cluster,
+    members,
+    spares: names.slice(MEMBERS),
+    admin,
+    http,
+    secretFile,
+    db: balancedClient(http, access),
+  };
+}

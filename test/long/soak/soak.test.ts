@@ -1,0 +1,167 @@
+/**
+ * Goal: the features work together for a long time under faults, and nothing creeps.
+ * Method: two secured, linked regions run the workload of test/chaos with a sink, and two global tables. Faults and an operator's
+ * changes run at the same time. ../README.md lists the parameters and the limits.
+ */
+import { writeFileSync } from "node:fs";
+import { expect, it, onTestFinished } from "vitest";
+import { SeededRandom } from "../../../core/random.js";
+import { CLIENT_HOST } from "../../chaos/cluster/cluster.js";
+import { checkAtRest } from "../../chaos/final-checks.js";
+import { Load } from "../../chaos/load/load.js";
+import type { LoadReport } from "../../chaos/load/messages.js";
+import { nemesisNamed } from "../../chaos/nemeses/all.js";
+import { CHAOS_REQUIREMENTS, inject, type InjectedFault } from "../../chaos/run.js";
+import { enableRecovery } from "../../end-to-end/backup/harness.js";
+import { pairFlags } from "../../end-to-end/support/pair-flags.js";
+import { Program } from "../../end-to-end/support/program.js";
+import { eventually } from "../../end-to-end/support/waiting.js";
+import { SEED } from "../../harness/mode.js";
+import { needs } from "../../harness/requirements.js";
+import { MAIN } from "../../support/local-nodes.js";
+import { Network } from "../../support/network/network.js";
+import { addReplica, Documents, DOCUMENTS } from "../workloads/documents.js";
+import { Ledger, LEDGER } from "../workloads/ledger.js";
+import { say } from "../workloads/say.js";
+import { injectFaults } from "./faults.js";
+import { operate, PARTITIONS_MAX } from "./operator.js";
+import { startRegion, type Region } from "./region.js";
+import { GAUGES, medians, plot, type Point } from "./trends.js";
+
+const MINUTES = Number(process.env["TEST_MINUTES"] ?? 90);
+const SAMPLE_MS = 10_000;
+const P99 = "p99 of each second between faults, ms";
+/**
+ * How much higher the last third of a run may be than the middle one. Streams keep every change for a day, so the data
+ * grows steadily, which makes 5/3 for the disk.
+ */
+const GROWTH_MAX: Readonly<Record<string, number>> = {
+  "resident memory, MiB": 1.15,
+  "open files": 1.15,
+  "disk space, MiB": 5 / 3,
+  [P99]: 1.5,
+};
+/** In a shorter run, the middle third is still warming up. */
+const TREND_MINUTES_MIN = 60;
+
+it(
+  "two regions lose no write and leak nothing under faults, splits, joins and restores",
+  { ...needs(...CHAOS_REQUIREMENTS), timeout: (MINUTES + 60) * 60_000 },
+  async () => {
+    const regions = await startRegions();
+    const [us, eu] = regions;
+    const [ledger, documents] = [new Ledger(us.db, 2e6), new Documents()];
+    await Promise.all([ledger.fill(), documents.create(us.db)]);
+    await documents.addVectorIndex(us.db);
+    await us.db.updateContributorInsights({ TableName: DOCUMENTS, ContributorInsightsAction: "ENABLE" });
+    await Promise.all([LEDGER, DOCUMENTS].map((table) => addReplica(us.db, table, eu.name)));
+    await Promise.all([enableRecovery(us.db, LEDGER), enableRecovery(eu.db, DOCUMENTS)]);
+    const loads = await Promise.all(
+      regions.map(({ cluster, members, secretFile }) =>
+        Load.start(cluster, members, { pauseFactor: 15, sinkFlags: ["--cluster-secret-file", secretFile] }),
+      ),
+    );
+    const writers = [ledger.startTransactions(), ...regions.map(({ db }) => documents.startWriter(db))];
+
+    const fromMs = Date.now();
+    const panels = new Map(Object.keys(GAUGES).map((name) => [name, regions.map((): Point[] => [])]));
+    const sampling = setInterval(() => {
+      for (const [name, read] of Object.entries(GAUGES))
+        regions.forEach(({ cluster, members }, i) =>
+          panels.get(name)![i]!.push([Date.now(), read(cluster.host(members[0]!))]),
+        );
+    }, SAMPLE_MS);
+    const faults: InjectedFault[] = [];
+    const signal = AbortSignal.timeout(MINUTES * 60_000);
+    await Promise.all([injectFaults(regions, faults, signal), operate(regions, ledger, signal)]).finally(() =>
+      clearInterval(sampling),
+    );
+    const toMs = Date.now();
+
+    for (const { cluster, members } of regions)
+      await inject(
+        nemesisNamed("power cut everywhere"),
+        { cluster, nodes: members, random: new SeededRandom(SEED) },
+        0,
+        say,
+      );
+    await Promise.all(writers.map((writer) => writer.stop()));
+    const reports = await Promise.all(loads.map((load, i) => load.finish(regions[i]!.members)));
+    panels.set(
+      P99,
+      reports.map((report) => medians(calmLatencies(report, faults, fromMs, toMs), MINUTES)),
+    );
+    writeFileSync(
+      "soak.svg",
+      plot(
+        panels,
+        regions.map(({ name }) => name),
+        fromMs,
+        toMs,
+      ),
+    );
+    checkTrends(panels);
+
+    for (const [i, { name, cluster, members, db }] of regions.entries()) {
+      const { seconds, reasons, verdict = [], violation } = reports[i]!;
+      const succeeded = seconds.reduce((sum, { ok }) => sum + ok, 0);
+      say(
+        `${name}: ${succeeded} requests succeeded, and these did not: ${JSON.stringify(reasons)}\n${verdict.join("\n")}`,
+      );
+      expect(violation).toBeUndefined();
+      say(await eventually(() => ledger.check(db)));
+      say((await checkAtRest(cluster, members, PARTITIONS_MAX)).join("\n"));
+    }
+    say(`${await documents.check()}, after ${faults.length} faults`);
+  },
+);
+
+/** Starts and links two regions with different numbers of partitions. If the test fails, their logs go to soak.log. */
+async function startRegions(): Promise<[Region, Region]> {
+  const network = new Network([CLIENT_HOST]);
+  onTestFinished(() => network.remove());
+  const [us, eu] = await Promise.all([
+    startRegion(network, "us-east-1", 4),
+    startRegion(network, "eu-west-1", 8),
+  ]);
+  onTestFinished(async ({ task }) => {
+    if (task.result?.state === "fail")
+      writeFileSync("soak.log", [us, eu].map(({ cluster }) => cluster.logTails(Infinity)).join("\n"));
+    for (const { db, cluster } of [us, eu]) {
+      db.destroy();
+      await cluster.remove();
+    }
+  });
+  const urlsOf = ({ cluster, members }: Region) => cluster.endpoints(members).http.join();
+  await Program.run(
+    MAIN,
+    `region link --tables * --url ${urlsOf(us)} --peer-url ${urlsOf(eu)} ${pairFlags(us, eu)}`.split(" "),
+  );
+  return [us, eu];
+}
+
+function calmLatencies(
+  { seconds }: LoadReport,
+  faults: readonly InjectedFault[],
+  fromMs: number,
+  toMs: number,
+): Point[] {
+  return seconds
+    .filter(
+      ({ atMs }) =>
+        fromMs <= atMs &&
+        atMs <= toMs &&
+        faults.every((fault) => atMs < fault.fromMs || fault.readyAtMs < atMs),
+    )
+    .map(({ atMs, p99Ms }) => [atMs, p99Ms]);
+}
+
+function checkTrends(panels: ReadonlyMap<string, readonly Point[][]>): void {
+  for (const [name, lines] of panels)
+    for (const points of lines) {
+      const thirds = medians(points, 3).map(([, value]) => value);
+      say(`${name}, in each third of the run: ${thirds.map(Math.round).join(", ")}`);
+      if (MINUTES >= TREND_MINUTES_MIN)
+        expect.soft(thirds[2]! / thirds[1]!, name).toBeLessThan(GROWTH_MAX[name]!);
+    }
+}

@@ -1,0 +1,59 @@
+/** Samples what a node uses, plots it, and says whether it creeps. */
+import { readdirSync, readFileSync, statfsSync } from "node:fs";
+import type { Host } from "../../chaos/cluster/host.js";
+
+const MEBIBYTE = 1024 * 1024;
+const COLORS = ["#2f6fed", "#d9822b"];
+const PANEL = { width: 380, height: 130, left: 50, top: 50 };
+
+export type Point = readonly [atMs: number, value: number];
+
+export const GAUGES = {
+  "resident memory, MiB": ({ pid }: Host) =>
+    Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))![1]) / 1024,
+  "open files": ({ pid }: Host) => readdirSync(`/proc/${pid}/fd`).length,
+  "disk space, MiB": ({ disk }: Host) => {
+    const { blocks, bfree, bsize } = statfsSync(disk.path);
+    return ((blocks - bfree) * bsize) / MEBIBYTE;
+  },
+};
+
+/** Cuts the points into `count` equal parts, and returns the middle time and the median value of each. */
+export function medians(points: readonly Point[], count: number): Point[] {
+  return Array.from({ length: count }, (_, i) => {
+    const part = points.slice(
+      Math.floor((i * points.length) / count),
+      Math.ceil(((i + 1) * points.length) / count),
+    );
+    const middle = Math.floor(part.length / 2);
+    return [part[middle]![0], part.map(([, value]) => value).sort((a, b) => a - b)[middle]!];
+  });
+}
+
+/** Returns an SVG with up to four panels. Each has a line for every name. */
+export function plot(
+  panels: ReadonlyMap<string, readonly (readonly Point[])[]>,
+  names: readonly string[],
+  fromMs: number,
+  toMs: number,
+): string {
+  const { width, height, left, top } = PANEL;
+  const drawn = [...panels].map(([title, lines], i) => {
+    const most = Math.max(...lines.flat().map(([, value]) => value));
+    const place = ([atMs, value]: Point) =>
+      `${(((atMs - fromMs) / (toMs - fromMs)) * width).toFixed()},${(height - (value / most) * height).toFixed()}`;
+    return `<g transform="translate(${left + (i % 2) * (width + left)} ${top + Math.floor(i / 2) * (height + top)})">
+<text y="-8" font-weight="bold">${title}</text><path d="M0 0V${height}H${width}" fill="none" stroke="#98a2b3"/>
+<g text-anchor="end"><text x="-6" y="9">${most.toFixed()}</text><text x="-6" y="${height}">0</text>
+<text x="${width}" y="${height + 15}">${((toMs - fromMs) / 60_000).toFixed()} min</text></g>
+${lines.map((points, line) => `<polyline points="${points.map(place).join(" ")}" fill="none" stroke="${COLORS[line]}"/>`).join("\n")}</g>`;
+  });
+  const legend = names.map(
+    (name, i) => `<text x="${left + 100 * i}" y="18" fill="${COLORS[i]}">${name}</text>`,
+  );
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${2 * (width + left) + 20} ${2 * (height + top) + 25}" font-family="sans-serif" font-size="12">
+<rect width="100%" height="100%" fill="#fff"/>${legend.join("")}
+${drawn.join("\n")}
+</svg>
+`;
+}
