@@ -34,8 +34,12 @@ const GLOBAL_KEYS = new Map<string, KeyReader>([
       return owner === undefined ? accountIdOf(caller.principal) : owner();
     },
   ],
-  // Use the cluster's region from the resource ARN. The region in the signature is chosen by the caller.
-  ["aws:requestedregion", ({ permission }) => permission.resource.split(":", 4)[3] || undefined],
+  // The region in which the request takes effect. The one in the signature is chosen by the caller.
+  [
+    "aws:requestedregion",
+    ({ permission }) =>
+      permission.values?.["aws:requestedregion"]?.() ?? (permission.resource.split(":", 4)[3] || undefined),
+  ],
   // Always false, but these keys must exist. Policies that deny by IP address often test them to exempt AWS services,
   // and would deny nothing if they were missing.
   ["aws:viaawsservice", () => "false"],

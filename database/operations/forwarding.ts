@@ -12,7 +12,7 @@ import { derivedDataOf } from "../tables/derived-data.js";
 import type { Region } from "../tables/shared-record.js";
 import { tableArn } from "../tables/table-description.js";
 import { tableNameOf } from "../validation/table-name.js";
-import type { Operation, Services } from "./operation.js";
+import type { Operation, OperationPermission, Services } from "./operation.js";
 import { tableNameOfArn } from "./resource-arn.js";
 
 /** Any JSON object that can be serialized again. */
@@ -49,6 +49,8 @@ export function operationFor(
     request[member] = tableArn(services.config, name);
   return {
     ...operation,
+    permissions: (...args) =>
+      operation.permissions(...args).map((permission) => inRegion(region, permission)),
     async run(_request, _context, { tables, regions }) {
       if (member === "ResourceArn") tableNameOfArn(request[member] as string, operation.name, services);
       const current = tables.described(name).table;
@@ -61,6 +63,11 @@ export function operationFor(
       );
     },
   };
+}
+
+/** Sets `aws:RequestedRegion` for a permission that takes effect in another region, unless it is set already. */
+export function inRegion(region: string, permission: OperationPermission): OperationPermission {
+  return { ...permission, values: { "aws:requestedregion": () => region, ...permission.values } };
 }
 
 /** Resolves to the other region's response. Rejects with CoveyError. */

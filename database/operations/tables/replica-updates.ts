@@ -29,8 +29,9 @@ import { BOOLEAN } from "../../validation/members.js";
 import { structure, type Shape } from "../../validation/shape.js";
 import { changedStream } from "../../validation/stream-specification.js";
 import { refuseIfBulkLoading } from "./bulk-loading.js";
-import { forward } from "../forwarding.js";
-import type { Services } from "../operation.js";
+import { forward, inRegion } from "../forwarding.js";
+import type { OperationPermission, Services } from "../operation.js";
+import { onTable } from "../permissions/table-permissions.js";
 import { creationRequest } from "./table-copy.js";
 
 type Action = { readonly RegionName: string };
@@ -74,13 +75,18 @@ export const REPLICA_UPDATE_MEMBERS: Readonly<Record<string, Shape>> = {
   DisassociationProtectionEnabled: BOOLEAN,
 };
 
-/** Returns the actions that the request needs in addition to dynamodb:UpdateTable. */
-export function replicaActions({ ReplicaUpdates: [update] = [] }: ReplicaUpdates): `dynamodb:${string}`[] {
-  if (update === undefined) return [];
-  if (update.Create !== undefined) return ["dynamodb:CreateTableReplica"];
-  return update.Delete === undefined
-    ? ["dynamodb:DeleteTableReplica"]
-    : ["dynamodb:DeleteTableReplica", "dynamodb:DeleteTable"];
+/** Returns the permissions that the request needs in addition to dynamodb:UpdateTable. */
+export function replicaPermissions(request: ReplicaUpdates, services: Services): OperationPermission[] {
+  const { Create, Delete, Disassociate } = request.ReplicaUpdates?.[0] ?? {};
+  const needs = (update: Action | undefined, action: `dynamodb:${string}`) =>
+    update === undefined
+      ? []
+      : onTable(action)(request, services).map((one) => inRegion(update.RegionName, one));
+  return [
+    ...needs(Create, "dynamodb:CreateTableReplica"),
+    ...needs(Delete ?? Disassociate, "dynamodb:DeleteTableReplica"),
+    ...needs(Delete, "dynamodb:DeleteTable"),
+  ];
 }
 
 /** `changes` names the request's members that change something. Resolves to the new definition. Throws CoveyError. */

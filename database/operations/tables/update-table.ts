@@ -24,7 +24,7 @@ import { onTable } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import {
   REPLICA_UPDATE_MEMBERS,
-  replicaActions,
+  replicaPermissions,
   updateReplicas,
   type ReplicaUpdates,
 } from "./replica-updates.js";
@@ -80,10 +80,10 @@ export const updateTable: Operation<UpdateTableRequest> = {
     ...tableMembers.SETTINGS,
   }),
   checkFirst: refuseMissingName,
-  permissions: (request, services) =>
-    ["dynamodb:UpdateTable" as const, ...replicaActions(request)].flatMap((action) =>
-      onTable(action)(request, services),
-    ),
+  permissions: (request, services) => [
+    ...onTable("dynamodb:UpdateTable")(request, services),
+    ...replicaPermissions(request, services),
+  ],
 
   async run(request, context, services) {
     const changes = changesIn(request);

@@ -6,6 +6,7 @@ import {
   endOf,
   EU,
   Item,
+  replicaUpdate,
   tableIn,
   TableName,
   untilOrdinary,
@@ -14,7 +15,7 @@ import {
   withTable,
 } from "./two-regions.js";
 import { DynamoDB } from "@aws-sdk/client-dynamodb";
-import { allow, asAlice, TABLES } from "../../support/policies.js";
+import { allow, asAlice, deny, TABLES } from "../../support/policies.js";
 
 const FOR_EU = { signedRegion: EU };
 const Tags = [{ Key: "team", Value: "a" }];
@@ -89,4 +90,15 @@ it("a new replica inherits only the tag that turns the dictionary off", async ()
   await regions.run(US, "TagResource", { ResourceArn: arnIn(US), Tags: [...Tags, off] });
   await regions.addReplica(TableName, US, EU);
   expect(tableIn(regions, EU)!.tags).toEqual([off]);
+});
+
+it("a user whom aws:RequestedRegion limits to this region cannot change another", async () => {
+  const regions = await withReplica([EU, ASIA]);
+  const user = asAlice(allow("*"), deny("*", "*", { StringNotEquals: { "aws:RequestedRegion": US } }));
+  expect(await endOf(regions.run(US, "DeleteTable", { TableName }, { ...user, ...FOR_EU }))).toMatch(
+    /^AccessDenied/,
+  );
+  for (const update of [replicaUpdate("Delete", EU), replicaUpdate("Create", ASIA)])
+    expect(await endOf(regions.run(US, "UpdateTable", update, user))).toMatch(/^AccessDenied/);
+  expect(await endOf(regions.run(US, "DeleteTable", { TableName }, user))).toBe("ok");
 });
