@@ -70,6 +70,7 @@ function addRegionCommands(region: Command, context: GlobalContext): void {
     ]),
     context,
   )
+    .option("--force", "also remove the region from all tables, and give up the writes that it has not sent")
     .addOption(yesOption())
     .action(action("unlink", context));
 }

@@ -7,6 +7,7 @@ import { textOf } from "../dynamodb/iam.js";
 import { deleteUser } from "../dynamodb/identities.js";
 import type { IamClient } from "../identities/iam-client.js";
 
+const CHECK = "covey:CheckLink";
 const REPLICATE = ["covey:Replicate", "dynamodb:CreateTableReplica"];
 /** The actions of the operations that are forwarded (G19). */
 const MANAGE = [
@@ -47,9 +48,19 @@ export class LinkUser {
     if (!(await this.#exists())) await this.#iam.call("CreateUser", { UserName, Path: CLUSTER_USER_PATH });
     const allow = { Effect: "Allow", Condition: { StringEquals: { "covey:SourceRegion": this.#caller } } };
     const Resource = tables.map((table) => `arn:aws:dynamodb:${region}:${accountId}:table/${table}`);
+    const Action = [...REPLICATE, ...(manage ? MANAGE : [])];
     const Statement = [
-      { ...allow, Action: "covey:CheckLink", Resource: "*" },
-      { ...allow, Action: [...REPLICATE, ...(manage ? MANAGE : [])], Resource },
+      { ...allow, Action: CHECK, Resource: "*" },
+      { ...allow, Action, Resource },
+      // Deny everything else, or a table or role that is open to every user would be open to the other region too.
+      {
+        Effect: "Deny",
+        Action: "*",
+        Resource: "*",
+        Condition: { StringNotEquals: allow.Condition.StringEquals },
+      },
+      { Effect: "Deny", NotAction: CHECK, NotResource: Resource },
+      { Effect: "Deny", NotAction: [CHECK, ...Action], Resource: "*" },
     ];
     const PolicyDocument = JSON.stringify({ Version: "2012-10-17", Statement });
     await this.#iam.call("PutUserPolicy", { UserName, PolicyName: "link", PolicyDocument });

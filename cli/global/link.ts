@@ -54,7 +54,15 @@ export async function linkClusters(
     // A user has at most two keys, and an attempt that failed has left one.
     await user?.deleteKeysExcept(from.linkTo(region)?.accessKeyId);
     const credentials = await user?.createKey();
-    const link = { region, accountId, clusterId, ...address, credentials, checksFirst };
+    const link = {
+      region,
+      accountId,
+      clusterId,
+      ...address,
+      credentials,
+      tables: [...grant.tables],
+      checksFirst,
+    };
     await explained(from, to, from.admin.call("linkRegion", link));
     if (user) keys.set(user, credentials!.accessKeyId);
   }

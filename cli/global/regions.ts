@@ -36,14 +36,25 @@ export async function list({ print }: GlobalContext, options: InspectOptions): P
 }
 
 /** Does not call the other cluster, which may be lost. */
-export async function unlink(context: GlobalContext, region: string, options: ClusterOptions): Promise<void> {
+export async function unlink(
+  context: GlobalContext,
+  region: string,
+  options: ClusterOptions & { readonly force?: true },
+): Promise<void> {
   const cluster = await openCluster(options);
+  const { force } = options;
+  const used = cluster.tables.filter(
+    ({ replicas }) => force && replicas.some((one) => one.region === region),
+  );
+  for (const { name } of used)
+    context.print(`"${name}" loses ${region}, and the writes that it has not sent\n`);
   await confirmOrStop(context, options, `In ${cluster.region}, delete the link to ${region} and its user?`);
   // This comes first, because it is refused while a table uses the link.
-  await cluster.admin.call("unlinkRegion", { region });
+  await cluster.admin.call("unlinkRegion", { region, force });
   const user = cluster.userFor(region);
   if (await user?.delete()) context.print(`deleted the user ${user!.name}\n`);
-  else if (!cluster.linkTo(region)) throw new CommandError(`${cluster.region} has no link to ${region}`);
+  else if (!cluster.linkTo(region) && used.length === 0)
+    throw new CommandError(`${cluster.region} has no link to ${region}`);
   context.print(
     `unlinked ${region}; if that cluster still exists, run "covey region unlink ${cluster.region}" there\n`,
   );

@@ -38,8 +38,14 @@ export class GlobalAdmin {
     });
   }
 
-  async unlink(region: string): Promise<void> {
-    await this.#regions.links.remove(region, () => this.#refuseIfUsed(region));
+  /**
+   * Deletes a link that no table uses. With `force`, it deletes any link, and then removes the region from all tables. The link
+   * goes first, because a hostile region could use it to join again (G21).
+   */
+  async unlink(region: string, force = false): Promise<void> {
+    await this.#regions.links.remove(region, () => force || this.#refuseIfUsed(region));
+    await this.#regions.options.group.untilEverywhere();
+    if (force) for (const { name } of this.#tablesIn(region)) await this.remove(name, region);
   }
 
   /** Resolves to the round trip in milliseconds, if this node reaches the region and is accepted there. `link` need not be stored. */
@@ -148,11 +154,15 @@ export class GlobalAdmin {
     return table;
   }
 
+  #tablesIn(region: string): GlobalTable[] {
+    return this.#regions.all().filter((table) => peersOf(table).some(({ name }) => name === region));
+  }
+
   #refuseIfUsed(region: string): void {
-    const table = this.#regions.all().find((one) => peersOf(one).some(({ name }) => name === region));
+    const [table] = this.#tablesIn(region);
     if (table !== undefined)
       throw validationError(
-        `${table.name} still has a replica in ${region}: delete that replica, or run "covey global remove" if its cluster is lost`,
+        `${table.name} still has a replica in ${region}: delete that replica, or run "covey region unlink --force" if its cluster is lost or breached`,
       );
   }
 }

@@ -1,6 +1,7 @@
 /** The links to other regions' clusters, which are kept in the system group, and the calls over them (G18, G20). */
 import { z } from "zod";
 import { unwrapKey, wrapKey } from "../../access/identities/identities.js";
+import { wildcardMatcher } from "../../access/policies/wildcard.js";
 import { sealerOf, type ClusterSecrets, type WrappedKeys } from "../../access/secret/cluster-secrets.js";
 import { abridged, CoveyError, isAccessRefusal, validationError } from "../../core/errors.js";
 import { FormatError, parseDocument } from "../../core/json-document.js";
@@ -27,13 +28,18 @@ const linkSchema = z.looseObject({
   authorities: z.string().optional(),
   /** The name to expect in the certificates, if not that in the URL. */
   serverName: z.string().optional(),
+  /** Patterns for the tables that may be sent there. If absent, all may. */
+  tables: z.array(z.string()).optional(),
   /** Absent if that cluster verifies no signatures. */
   key: z.object({ id: z.string(), wrapped: z.string() }).optional(),
 });
 
 export type StoredLink = z.infer<typeof linkSchema>;
 
-export interface Link extends Pick<StoredLink, "clusterId" | "urls" | "authorities" | "serverName"> {
+export interface Link extends Pick<
+  StoredLink,
+  "clusterId" | "urls" | "authorities" | "serverName" | "tables"
+> {
   readonly region: string;
   readonly credentials?: Credentials | undefined;
 }
@@ -128,6 +134,11 @@ export class Links implements WrappedKeys {
     { members, spliced, reply, signal, link = this.#open(region) }: CallOptions<Reply>,
   ): Promise<Reply> {
     const own = this.#options;
+    // The other region checks this too, but it may be hostile.
+    if ("TableName" in members && !coversTable(link, members.TableName as string))
+      throw validationError(
+        `the link to ${region} is not for this table: repeat "covey region link" with other --tables`,
+      );
     const common: LinkMembers = {
       SourceRegion: own.region,
       SourceCluster: own.clusterId,
@@ -223,6 +234,10 @@ export class Links implements WrappedKeys {
       `this node lacks the cluster secret that wraps the key for ${region}`,
     );
   }
+}
+
+function coversTable({ tables = ["*"] }: Link, name: string): boolean {
+  return tables.some((text) => wildcardMatcher([{ text, isLiteral: false }])(name));
 }
 
 /** Truncates text from another region and strips control characters, for logs and terminals. */

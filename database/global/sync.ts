@@ -6,9 +6,11 @@ import { requireRoom } from "../../replication/system-group/system-group.js";
 import { isFrozen } from "../tables/derived-data.js";
 import {
   checkRecordSize,
+  CLOCK_MICROS_MAX,
   hasNewResync,
   MERGED_REGIONS_MAX,
   mergeRecords,
+  microsOf,
   RECORD_BYTES_MAX,
   regionWithId,
   sharedRecordSchema,
@@ -124,6 +126,8 @@ export async function receiveSync(
     !regions.isRecovering(now) &&
     !hasNewResync(now.derived.global.shared, record);
   const table = await regions.change(replicaFor(found, request), (now) => {
+    // The link may have been deleted since the request arrived (G21).
+    regions.links.checkCaller(request);
     const learned = learn(regions, now, SourceId, record);
     senderOf(learned.derived.global.shared, request);
     if (learned.derived.global.joining === undefined || !hasWatermark(learned)) return learned;
@@ -184,14 +188,30 @@ export function parseFromRegion<T>(what: string, schema: z.ZodType<T>, json: str
   }
 }
 
-/** Merges another region's record, unless that region has been removed (G15). Throws LimitExceededException. */
+/** Merges another region's record, unless that region has been removed (G15). Throws CoveyError. */
 export function learn(regions: Regions, table: GlobalTable, from: number, record: SharedRecord): GlobalTable {
   const old = table.derived.global.shared;
   if (regionWithId(old, from)?.state === "removed") return table;
+  checkTimes(regions, record);
   const learned = withRecord(table, record);
   const { shared } = learned.derived.global;
   if (shared !== old) checkRecordSize(shared, "merge");
   if (JSON.stringify(shared.settings).length > JSON.stringify(old.settings).length)
-    requireRoom(regions.options.group, false);
+    requireRoom(regions.options.group, true);
   return learned;
+}
+
+/**
+ * Throws ValidationException if a time from another region is so high that no later write could beat it (G22). The limit is above
+ * every clock reading. It rises with time, or other regions would refuse the write that follows one at the limit.
+ */
+export function checkTime(regions: Regions, timeMicros: number): void {
+  if (timeMicros > CLOCK_MICROS_MAX && timeMicros > CLOCK_MICROS_MAX + microsOf(regions.nowMs()))
+    throw validationError(`${timeMicros} is too high for a version`);
+}
+
+/** Calls `checkTime` for each number in a record that an operator must be able to raise. */
+export function checkTimes(regions: Regions, record: SharedRecord): void {
+  for (const { timeMicros } of record.settings) checkTime(regions, timeMicros);
+  for (const { resync } of record.regions) checkTime(regions, resync);
 }

@@ -45,7 +45,7 @@ export function globalHandlers(regions: () => Regions): GlobalHandlers {
       return await empty(admin().link(link));
     },
     checkLink: async ({ region }) => ({ roundTripMs: await admin().check(region) }),
-    unlinkRegion: ({ region }) => empty(admin().unlink(region)),
+    unlinkRegion: ({ region, force }) => empty(admin().unlink(region, force)),
     globalWait: ({ table, region, timeoutMs }) => admin().wait(table, region, timeoutMs),
     globalFreeze: ({ table }) => empty(admin().setFrozen(table, true)),
     globalThaw: ({ table }) => empty(admin().setFrozen(table, false)),

@@ -8,7 +8,7 @@ import {
   type GlobalTable,
 } from "../../global/global-table.js";
 import type { LinkMembers } from "../../global/links.js";
-import { parseSharedRecord, senderOf, type SyncMembers } from "../../global/sync.js";
+import { checkTimes, parseSharedRecord, senderOf, type SyncMembers } from "../../global/sync.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import { derivedDataOf } from "../../tables/derived-data.js";
 import { turnsDictionaryOff } from "../../tables/dictionary-tag.js";
@@ -75,6 +75,7 @@ export const createReplica: Operation<CreateReplicaRequest> = {
     await tables.refresh();
     regions.links.checkCaller(request);
     const record = parseSharedRecord(request);
+    checkTimes(regions, record);
     if (senderOf(record, request).state === "removed")
       throw validationError(`${request.SourceRegion} has been removed from ${request.TableName}`);
     const existing = tables.byName(request.TableName)?.table;

@@ -6,7 +6,7 @@ import { STORED_ITEM_BYTES_MAX } from "../../commands/size-limits.js";
 import type { GlobalTable } from "../../global/global-table.js";
 import type { LinkMembers } from "../../global/links.js";
 import { mergeRows, PAGES_MAX } from "../../global/merge-rows.js";
-import { takesItems, type ReplicaMembers } from "../../global/sync.js";
+import { checkTime, takesItems, type ReplicaMembers } from "../../global/sync.js";
 import { itemKey } from "../../records/record-key.js";
 import { storedItem } from "../../records/stored-item.js";
 import { PAGE_ROWS_MAX } from "../../replica/queue-read.js";
@@ -108,13 +108,14 @@ export const mergeItems: Operation<MergeItemsRequest> = {
 async function checkedPages(
   { Pages }: MergeItemsRequest,
   { derived: _derived, ...table }: GlobalTable,
-  { slice }: Services,
+  { slice, regions }: Services,
 ): Promise<MergedRow[][]> {
   const pages = Pages.map((): MergedRow[] => []);
   let bytes = 0;
   for (const [i, rows] of Pages.entries())
     for (const row of rows) {
       while (slice.isUsedUp) await slice.nextTurn();
+      checkTime(regions, row.Time);
       const checked = slice.measure(() => checkedRow(row, table));
       bytes += checked.stored?.length ?? 0;
       if (bytes > STORED_ITEM_BYTES_MAX) throw validationError("The items are too large for one request");

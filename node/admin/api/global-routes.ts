@@ -106,6 +106,11 @@ export const GLOBAL_ROUTES = {
       credentials: z
         .strictObject({ accessKeyId: z.string().regex(/^\w{1,128}$/), secretAccessKey: z.string().max(256) })
         .optional(),
+      tables: z
+        .array(table)
+        .max(256)
+        .optional()
+        .describe("The tables that may be sent there; `*` matches anything. Default: all."),
       checksFirst: z
         .boolean()
         .optional()
@@ -126,7 +131,13 @@ export const GLOBAL_ROUTES = {
     ...CHANGE,
     path: "/regions/unlink",
     description: "Deletes a link that no table uses.",
-    input: z.strictObject({ region }),
+    input: z.strictObject({
+      region,
+      force: z
+        .boolean()
+        .optional()
+        .describe("Delete it even if tables use it, and remove the region from all tables (G21)."),
+    }),
   },
   globalWait: {
     ...CHANGE,

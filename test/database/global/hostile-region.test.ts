@@ -1,6 +1,7 @@
 /** A linked region that sends well-formed but harmful things. test/amplification and test/fuzz search for more. */
 import { expect, it, onTestFinished, vi } from "vitest";
 import { CoveyError, ERROR_CODES } from "../../../core/errors.js";
+import { TENANT_BYTES_MAX } from "../../../replication/system-group/system-group.js";
 import { PEER } from "../../support/fake-region.js";
 import { HostileRegion, RECORD, row, setting, TableName } from "../../support/hostile-region.js";
 import { runUntil } from "../../support/run-clock.js";
@@ -23,6 +24,7 @@ it.each([
   ["too many bytes", row({ x: { S: "a".repeat(410_000) } })],
   ["attributes in a tombstone", { ...row({ x: { N: "1" } }), Deleted: true }],
   ["an expired item that is not deleted", { ...row(), Expired: true }],
+  ["a time that no write could beat", { ...row(), Time: Number.MAX_SAFE_INTEGER }],
 ])("a row with %s is refused, and so is the rest of its request", async (_what, bad) => {
   const region = await start();
   expect(await endOf(region.send("MergeItems", { Pages: [[row()], [bad]] }))).toMatch(/^Validation/);
@@ -53,6 +55,25 @@ it("a new replica is refused if the record says that its sender has been removed
   await expect(region.send("CreateReplica", { ...tableRequest("New", "p:S"), Record })).rejects.toThrow(
     "has been removed",
   );
+});
+
+it.each([
+  ["setting's time", { settings: [{ ...setting("ttl", "ends"), timeMicros: Number.MAX_SAFE_INTEGER }] }],
+  ["resync number", { regions: [{ ...PEER, resync: Number.MAX_SAFE_INTEGER }] }],
+])("a %s that nobody could raise is refused in requests and replies (G22)", async (_what, entries) => {
+  const region = await start();
+  const Record = { ...RECORD, ...entries };
+  await expect(region.send("SyncReplica", { Record })).rejects.toThrow("too high");
+  await expect(region.send("CreateReplica", { ...tableRequest("New", "p:S"), Record })).rejects.toThrow(
+    "too high",
+  );
+  await expect(region.deliver("reply CreateReplica", JSON.stringify({ Record }))).rejects.toThrow("too high");
+});
+
+it("another region's settings cannot use the room in the system group that is kept for the administrator", async () => {
+  const region = await start();
+  vi.spyOn(region.node.group, "bytes", "get").mockReturnValue(TENANT_BYTES_MAX);
+  await expect(region.send("SyncReplica", { Record: RECORD })).rejects.toThrow("limit exceeded");
 });
 
 it("a setting's name cannot carry control characters to an operator's terminal", async () => {

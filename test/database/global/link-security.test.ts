@@ -4,12 +4,24 @@ import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { sealerOf } from "../../../access/secret/cluster-secrets.js";
 import type { RequestContext } from "../../../database/database.js";
 import { GlobalAdmin } from "../../../database/global/global-admin.js";
-import { isGlobal } from "../../../database/global/global-table.js";
+import { isGlobal, peersOf } from "../../../database/global/global-table.js";
 import { REGION_OPERATIONS } from "../../../database/operations/index.js";
+import { CLOCK_MICROS_MAX, microsOf } from "../../../database/tables/shared-record.js";
 import { fakeRegion } from "../../support/fake-region.js";
-import { runUntil } from "../../support/run-clock.js";
+import { runFor, runThrough, runUntil } from "../../support/run-clock.js";
 import { SingleNode } from "../../support/single-node.js";
-import { ASIA, endOf, EU, Item, tableIn, TableName, US, withReplica } from "./two-regions.js";
+import {
+  ASIA,
+  endOf,
+  EU,
+  Item,
+  replicaUpdate,
+  tableIn,
+  TableName,
+  US,
+  withReplica,
+  withTable,
+} from "./two-regions.js";
 import { allow, asAlice, TABLES } from "../../support/policies.js";
 import { createTable, tableRequest } from "../../support/tables.js";
 
@@ -117,6 +129,71 @@ it("a link that a table uses can be neither removed nor pointed at another clust
   const admin = (await withReplica()).admin(US);
   await expect(admin.unlink(EU)).rejects.toThrow("still has a replica");
   await expect(admin.link({ ...LINK, clusterId: "other" })).rejects.toThrow("still has a replica");
+});
+
+it("a forced unlink stops all calls, and a sync that was under way cannot bring the region back (G21)", async () => {
+  const { regions, send } = await start();
+  await regions.addReplica(TableName, US, ASIA);
+  const own = regions.node(US).database.regions;
+  const change = own.change.bind(own);
+  vi.spyOn(own, "change").mockImplementationOnce(async (...args) => {
+    await regions.admin(US).unlink(EU, true);
+    return await change(...args);
+  });
+  const again = { id: 99, name: EU, state: "active", resync: 0 };
+  const Record = JSON.stringify({ regions: [again], horizonMicros: 0, settings: [] });
+  expect(await send("SyncReplica", {}, { SourceId: again.id, Record })).toMatch("no link");
+
+  regions.calls.length = 0;
+  await regions.run(US, "PutItem", { TableName, Item: { p: { S: "later" } } });
+  await runFor(regions.clock, 7_000);
+  expect(peersOf(tableIn(regions, US)!).map(({ name }) => name)).toEqual([ASIA]);
+  expect(regions.calls.filter(({ from, to }) => from === US && to === EU)).toEqual([]);
+  expect((await regions.run(ASIA, "Scan", { TableName })).Count).toBe(2);
+});
+
+it("a forced unlink lets a deletion finish that was waiting for that region (G21)", async () => {
+  const regions = await withReplica();
+  regions.away.add(EU);
+  await regions.run(US, "DeleteTable", { TableName });
+  await runThrough(regions.clock, regions.admin(US).unlink(EU, true));
+  await runUntil(regions.clock, () => tableIn(regions, US) === undefined);
+});
+
+it("a table is sent only over a link that names it, even if the other region would take it", async () => {
+  const regions = await withTable();
+  await regions.admin(US).link({ ...LINK, tables: ["app-*"] });
+  await expect(regions.addReplica(TableName, US, EU)).rejects.toThrow("is not for this table");
+  expect(regions.calls).toEqual([]);
+  await regions.admin(US).link({ ...LINK, tables: ["app-*", "Th*"] });
+  await regions.addReplica(TableName, US, EU);
+});
+
+it("a forwarded request can neither add nor delete a third region's replica", async () => {
+  const { regions, send } = await start();
+  const update = (...args: Parameters<typeof replicaUpdate>) =>
+    send("ForwardRequest", {}, { Operation: "UpdateTable", Input: JSON.stringify(replicaUpdate(...args)) });
+  expect(await update("Create", ASIA)).toMatch("third region");
+  await regions.addReplica(TableName, US, ASIA);
+  expect(await update("Delete", ASIA)).toMatch("third region");
+  expect(await update("Delete", EU)).toBe("ok");
+});
+
+it("a write replaces an item with the highest time that a region accepts, also in a third region (G22)", async () => {
+  const { regions, send } = await start();
+  await regions.addReplica(TableName, US, ASIA);
+  await runFor(regions.clock, 7_000);
+  const Time = CLOCK_MICROS_MAX + microsOf(regions.node(US).database.regions.nowMs());
+  const pinned = { ...Item, by: { S: EU } };
+  const Revision = tableIn(regions, US)!.derived!.revision;
+  const laterInAsia = async () => {
+    await runFor(regions.clock, 7_000);
+    return (await regions.run(ASIA, "Scan", { TableName })).Items;
+  };
+  await send("MergeItems", {}, { Revision, Pages: [[{ Time, Region: 1, Seen: [], Item: pinned }]] });
+  expect(await laterInAsia()).toEqual([pinned]);
+  await regions.run(US, "PutItem", { TableName, Item });
+  expect(await laterInAsia()).toEqual([Item]);
 });
 
 it("a link's key is stored wrapped, and outlasts its cluster secret once it is rewrapped", async () => {

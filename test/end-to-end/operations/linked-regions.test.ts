@@ -6,6 +6,9 @@ import { OPERATIONS } from "../../../database/operations/index.js";
 import { blocksOf } from "../../support/code-blocks.js";
 import { freePlacement } from "../../support/free-placement.js";
 import { MAIN } from "../../support/local-nodes.js";
+import { policy, TABLES } from "../../support/policies.js";
+import { signIn } from "../../support/signed-fetch.js";
+import { attempt } from "../support/one-attempt.js";
 import { Shell } from "../support/shell.js";
 import { WAIT_MS } from "../support/waiting.js";
 
@@ -27,9 +30,14 @@ function regionAt(httpPort: number, adminPort: number, folder: string) {
   return { ...options, covey, open: () => openCluster(options) };
 }
 
+function documented(command: string): string {
+  return blocksOf("docs/global-tables.md").find(({ text, options }) => options.by && text.includes(command))!
+    .text;
+}
+
 /** Returns the guide's command, for these clusters. */
 function linkCommand(tables = SAMPLES): string {
-  let { text } = blocksOf("docs/global-tables.md").find(({ options }) => options.by !== undefined)!;
+  let text = documented("region link");
   for (const [name, { admin, endpoint, clusterSecretFile }] of Object.entries({ us, eu }))
     text = text
       .replace(`${name}.example.com:8080`, admin)
@@ -106,21 +114,46 @@ it("linking again replaces the key, and no call over the link fails meanwhile", 
 
 it("a link allows only its tables, and deletes no replica without --manage", async () => {
   await shell.ok(`${linkCommand().replace("--manage", "")} && ${us.covey} table create private --key id:S`);
-  for (const change of ["private --add-replica", "chat --remove-replica"])
-    expect(await refusalOf(`${us.covey} table update ${change} eu-west-1 --yes`)).toContain(
-      "eu-west-1 refuses the link",
-    );
+  const update = (change: string) => refusalOf(`${us.covey} table update ${change} eu-west-1 --yes`);
+  expect(await update("private --add-replica")).toContain("is not for this table");
+  expect(await update("chat --remove-replica")).toContain("eu-west-1 refuses the link");
   await shell.ok(
     `${us.covey} put chat '{"chat_id": "new", "message_id": 1}' && ${us.covey} global wait chat && ${eu.covey} get chat new 1`,
   );
 });
 
-it("unlink is refused while a table uses the link, and afterwards deletes the user", async () => {
+it("a table that is open to every user gives a link's key no more rights", async () => {
+  const [{ connection, clusterId, userFor }, peer] = await Promise.all([us.open(), eu.open()]);
+  const [origin, { ca, credentials }] = [`https://${us.endpoint}`, await connection.settings()];
+  signIn([origin], { ca: ca!, credentials: credentials! });
+  for (const table of ["private", "chat"]) {
+    const ResourceArn = TABLES + table;
+    const Policy = policy({ Effect: "Allow", Principal: "*", Action: "*", Resource: ResourceArn });
+    expect(await attempt(origin, "PutResourcePolicy", { ResourceArn, Policy })).toMatchObject({ kind: "ok" });
+  }
+  const key = await userFor("eu-west-1")!.createKey();
+  signIn([origin], { ca: ca!, credentials: key });
+  expect(await attempt(origin, "Scan", { TableName: "chat" })).toMatchObject({
+    why: expect.stringContaining("AccessDenied"),
+  });
+
+  // The other region drops its own list of tables.
+  const link = { region: "us-east-1", accountId: peer.accountId, clusterId, urls: [origin], authorities: ca };
+  await peer.admin.call("linkRegion", { ...link, credentials: key });
+  await shell.ok(`${eu.covey} table create private --key id:S`);
+  for (const change of ["private --add-replica", "chat --remove-replica"])
+    expect(await refusalOf(`${eu.covey} table update ${change} us-east-1 --yes`)).toContain(
+      "us-east-1 refuses the link",
+    );
+});
+
+it("unlink needs --force while a table uses the link, and then deletes the user", async () => {
   const unlink = `${us.covey} region unlink eu-west-1 --yes`;
   expect(await refusalOf(unlink)).toContain("still has a replica");
   expect(await refusalOf(`${us.covey} global remove chat eu-west-1`)).toContain("use --yes");
-  const { admin, tables } = await us.open();
-  for (const { name } of tables) await admin.call("globalRemove", { table: name, region: "eu-west-1" });
-  expect(await shell.ok(unlink)).toContain("deleted the user covey-region-eu-west-1");
+  expect(await shell.ok(documented("region unlink").replace("covey", us.covey))).toMatch(
+    /"chat" loses eu-west-1[^]*deleted the user covey-region-eu-west-1/,
+  );
+  expect((await us.open()).tables.flatMap(({ replicas }) => replicas)).toEqual([]);
   expect(await shell.ok(`${eu.covey} region list`)).toContain("us-east-1 refuses the link");
 });
