@@ -326,14 +326,22 @@ export class Archives {
   }
 }
 
-/** A window without a gap gets DynamoDB's message. */
+/** The requested time is outside a window that has no gap. The message is DynamoDB's. */
+export class OutsideWindowError extends CoveyError {
+  constructor(tableName: string, second: number, window: Span) {
+    super(
+      "InvalidRestoreTimeException",
+      `RestoreDateTime '${formatRequestedTime(second)}' must be within EarliestRestorableDateTime '${formatTime(window.from)}' and LatestRestorableDateTime '${formatTime(window.to)}' for table '${tableName}'`,
+    );
+  }
+}
+
 function outsideWindow({ name }: TableDefinition, wanted: Span, window: readonly Span[]): CoveyError {
+  if (window.length === 1) return new OutsideWindowError(name, wanted.from, window[0]!);
   const spans = window.map(({ from, to }) => `from ${formatTime(from)} to ${formatTime(to)}`).join(", and ");
   const what = wanted.from === wanted.to ? "that time" : "that period";
   return new CoveyError(
     "InvalidRestoreTimeException",
-    window.length === 1
-      ? `RestoreDateTime '${formatRequestedTime(wanted.from)}' must be within EarliestRestorableDateTime '${formatTime(window[0]!.from)}' and LatestRestorableDateTime '${formatTime(window[0]!.to)}' for table '${name}'`
-      : `Table ${name} has no backup of ${what}. ${spans === "" ? "It has no restorable time yet" : `It can be restored ${spans}`}`,
+    `Table ${name} has no backup of ${what}. ${spans === "" ? "It has no restorable time yet" : `It can be restored ${spans}`}`,
   );
 }

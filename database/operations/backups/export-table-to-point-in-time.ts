@@ -3,6 +3,7 @@ import { formatRequestedTime } from "../../../core/format-time.js";
 import { checkObjectName } from "../../../core/object-store.js";
 import type { ExportFormat } from "../../backup/formats/export-lines.js";
 import type { Span } from "../../backup/records/archive-record.js";
+import { OutsideWindowError } from "../../backup/records/archives.js";
 import type { Commit } from "../../jobs/bulk/bulk-jobs.js";
 import {
   dataFileName,
@@ -224,7 +225,7 @@ function pinning(name: string, table: TableDefinition, span: Span, { backup }: S
     backup.archives.pin(name, table, span, changes).catch((error: unknown) => {
       if (!(error instanceof CoveyError) || error.code !== "InvalidRestoreTimeException") throw error;
       // Other messages explain a gap or wrong clocks, which DynamoDB does not have.
-      const isOutside = error.message.startsWith("RestoreDateTime");
+      const isOutside = error instanceof OutsideWindowError;
       throw invalidTime(
         isOutside ? "Point in Time Recovery is not available for specified export time" : error.message,
       );

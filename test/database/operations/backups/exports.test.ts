@@ -361,6 +361,20 @@ describe("export requests", () => {
     expect([node.group.list("archive/pin/").length, node.objects.objectsIn("exports").size]).toEqual([0, 0]);
   });
 
+  it("are refused with DynamoDB's message for a time before recovery was turned on", async () => {
+    const node = await ArchivedNode.start();
+    await node.run("CreateTable", tableRequest("Other", "pk:S"));
+    const ExportTime = await node.archive();
+    node.skipExportPeriod();
+    const { archiver, archives } = node.database.backup;
+    await archiver.setRecovery("Other", 35, {});
+    await runUntil(node.clock, () => archives.windowOf(node.tables.described("Other").table).length > 0);
+    await expect(begin(node, { TableArn: `${TABLES}Other`, ExportTime })).rejects.toMatchObject({
+      code: "InvalidExportTimeException",
+      message: "Point in Time Recovery is not available for specified export time",
+    });
+  });
+
   it("start only one export when repeated with the same client token or retried", async () => {
     const node = await ArchivedNode.start();
     const { ExportArn } = await ended(node, await begin(node, { ClientToken: "a" }));
