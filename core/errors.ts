@@ -61,6 +61,9 @@ export type ErrorCode = (typeof ERROR_CODES)[number];
  */
 export type Outcome = "none" | "unknown";
 
+/** Part of a ResourceInUseException's message. Commands of other releases also look for it, and then retry. */
+export const LEAVING_FORMER_REGIONS = "Table is leaving its former regions";
+
 /** No error message is longer, whatever it quotes (W11). */
 export const MESSAGE_LENGTH_MAX = 8_192;
 

@@ -19,6 +19,9 @@ export type StartProblem =
   | "removed"
   | "node-ended";
 
+/** Part of the last message of a removed node. A local cluster looks for it in the node's log. */
+export const REMOVED_FROM_CLUSTER = "was removed from cluster";
+
 export class StartError extends Error {
   readonly problem: StartProblem;
 

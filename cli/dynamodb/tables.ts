@@ -1,6 +1,7 @@
 /** Lists, creates, changes and empties tables. Every function that sends a request rejects with ApiError if it fails. */
 import type { Projection } from "@aws-sdk/client-dynamodb";
 import { backoffMs } from "../../core/async/backoff.js";
+import { LEAVING_FORMER_REGIONS } from "../../core/errors.js";
 import {
   ApiError,
   hasCode,
@@ -226,7 +227,7 @@ export async function changeReplica(
     api.call("UpdateTable", input, waiting.signal).then(
       () => true,
       (error: Error) =>
-        hasCode(error, "ResourceInUseException") && error.message.includes("former regions")
+        hasCode(error, "ResourceInUseException") && error.message.includes(LEAVING_FORMER_REGIONS)
           ? false
           : Promise.reject(error),
     ),

@@ -1,5 +1,5 @@
 /** Starts, monitors and stops all nodes of a local cluster. */
-import { StartError } from "../../core/start-error.js";
+import { REMOVED_FROM_CLUSTER, StartError } from "../../core/start-error.js";
 import { Child, type NodeCommand } from "./child.js";
 import { startArguments, type NodePlan } from "./plan.js";
 
@@ -117,7 +117,7 @@ export class LocalCluster {
     const { plan, log } = child;
     const reason = log.reason();
     // Do not suggest restarting a removed node, because the cluster would refuse it.
-    if (reason.includes("was removed from cluster")) {
+    if (reason.includes(REMOVED_FROM_CLUSTER)) {
       this.#output.line(`${plan.name} stopped: ${reason}. Its log is ${log.path}`);
       return;
     }

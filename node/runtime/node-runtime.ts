@@ -11,7 +11,7 @@ import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import type { NodeId } from "../../core/ids.js";
 import { pause } from "../../core/async/pause.js";
-import { StartError, type StartProblem } from "../../core/start-error.js";
+import { REMOVED_FROM_CLUSTER, StartError, type StartProblem } from "../../core/start-error.js";
 import { reached } from "../../core/reached.js";
 import { CAPACITY_TOPIC } from "../../database/capacity/grant-exchange.js";
 import { OPERATIONS } from "../../database/operations/index.js";
@@ -411,7 +411,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
     const { clusterId, clusterVersion, partitionCount } = topology;
     this.#setTopology(topology);
     if (memberOf(topology, this.#directory.nodeId) === undefined)
-      return this.#end("store-fenced", `was removed from cluster ${clusterId} at epoch ${topology.epoch}`);
+      return this.#end("store-fenced", `${REMOVED_FROM_CLUSTER} ${clusterId} at epoch ${topology.epoch}`);
     await this.#directory.joinCluster(topology);
     this.#logger.info(
       { clusterId, clusterVersion, members: topology.members.length, partitionCount },
@@ -506,7 +506,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
     const { nodeId } = this.#directory;
     if (this.#config.whenRemoved === "wait" && hasHandedOver(nodeId, before, topology)) this.#retire();
     else if (memberOf(topology, nodeId) === undefined)
-      this.#end("removed", `was removed from cluster ${topology.clusterId} at epoch ${topology.epoch}`);
+      this.#end("removed", `${REMOVED_FROM_CLUSTER} ${topology.clusterId} at epoch ${topology.epoch}`);
     this.#links.dismiss(before.members.filter(({ nodeId }) => memberOf(topology, nodeId) === undefined));
   }
 

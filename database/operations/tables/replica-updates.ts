@@ -1,6 +1,6 @@
 /** Handles ReplicaUpdates and the other members of UpdateTable that concern global tables (G14, G15). */
 import { z } from "zod";
-import { CoveyError, validationError } from "../../../core/errors.js";
+import { CoveyError, LEAVING_FORMER_REGIONS, validationError } from "../../../core/errors.js";
 import { unlessStale } from "../../commands/global-commands.js";
 import type { RequestContext } from "../../database.js";
 import {
@@ -232,6 +232,6 @@ async function deleteReplica(
 function stillLeaving({ name }: TableDefinition): CoveyError {
   return new CoveyError(
     "ResourceInUseException",
-    `Attempt to change a resource which is still in use: Table is leaving its former regions: ${name}`,
+    `Attempt to change a resource which is still in use: ${LEAVING_FORMER_REGIONS}: ${name}`,
   );
 }

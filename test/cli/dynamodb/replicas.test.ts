@@ -1,6 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { ApiError } from "../../../cli/dynamodb/api.js";
 import { changeReplica } from "../../../cli/dynamodb/tables.js";
+import { LEAVING_FORMER_REGIONS } from "../../../core/errors.js";
 
 function addReplicaAfter(refusal: string): Promise<void> {
   const call = vi
@@ -11,6 +12,6 @@ function addReplicaAfter(refusal: string): Promise<void> {
 }
 
 it("adding a replica waits while the table leaves its former regions, and after no other refusal", async () => {
-  await expect(addReplicaAfter("Table is leaving its former regions: orders")).resolves.toBeUndefined();
+  await expect(addReplicaAfter(`${LEAVING_FORMER_REGIONS}: orders`)).resolves.toBeUndefined();
   await expect(addReplicaAfter("Table orders has changed meanwhile")).rejects.toThrow("has changed");
 });
