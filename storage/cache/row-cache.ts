@@ -6,7 +6,7 @@
  * and reflects the store's state after that mutation. An entry is served only if that mutation is known to be visible
  * in the store and no later range deletion affects the entry.
  */
-import { compareBytes } from "../../core/bytes.js";
+import { compareBytes, keyAfter } from "../../core/bytes.js";
 import { type Family, type Mutation, type Range, type Row, OTHER_FAMILIES } from "../store.js";
 import { Arena, EntryKey, NO_ENTRY, type EntryAddress } from "./arena.js";
 import { isInOneCollection, sharedLength, type KeyLayout } from "../../core/items/key-layout.js";
@@ -312,7 +312,7 @@ export class RowCache {
 
 /** Returns the part of a span that a scan covered before it hit its limit. `keys` must be in ascending order. */
 function cutShort({ gte, lt }: Span, keys: readonly Uint8Array[], reverse: boolean): Span {
-  return reverse ? { gte: keys[0]!, lt } : { gte, lt: Buffer.concat([keys.at(-1)!, Uint8Array.of(0)]) };
+  return reverse ? { gte: keys[0]!, lt } : { gte, lt: keyAfter(keys.at(-1)!) };
 }
 
 function copyOf(bytes: Uint8Array): Uint8Array {

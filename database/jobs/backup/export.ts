@@ -5,7 +5,6 @@
  * knowing it yet can only write files that its successor also writes, with the same items.
  */
 import { attributeOf, type Item } from "../../../core/items/attribute-value.js";
-import { CoveyError } from "../../../core/errors.js";
 import type { Bucket } from "../../../core/object-store.js";
 import type { BackupServices } from "../../backup/backup-services.js";
 import { itemLine, parseImage, recordLine } from "../../backup/formats/export-lines.js";
@@ -21,6 +20,7 @@ import type { JobContext } from "../runner/job.js";
 import type { BulkRun, BulkWork } from "../bulk/bulk-job-driver.js";
 import { describeDataFile, manifestsOf, type DataFile } from "./export-manifests.js";
 import { bucketError, JobFailed } from "../bulk/job-failure.js";
+import { bucketAt } from "./input-files.js";
 import { pinnedPoint } from "./pinned-point.js";
 
 /** A data file ends with the item that brings it to this size before compression. */
@@ -160,11 +160,9 @@ class ExportRun {
   }
 
   async #inBucket<T>(call: (bucket: Bucket) => Promise<T>): Promise<T> {
-    const { objects } = this.#options.backup;
-    if (objects === undefined) throw new CoveyError("ServiceUnavailable", "this node has no objectStore");
     try {
       const { bucket, bucketOwner } = this.#run.job.state;
-      return await call(objects.bucket(bucket, bucketOwner));
+      return await call(bucketAt({ S3Bucket: bucket, S3BucketOwner: bucketOwner }, this.#options.backup));
     } catch (error) {
       throw bucketError(error);
     }

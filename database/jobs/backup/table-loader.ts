@@ -1,4 +1,5 @@
 /** Sends the items of a restore or import to their partitions in `load` commands (B17). */
+import { batchesOf } from "../../../core/batches.js";
 import { bytesToMapKey } from "../../../core/bytes.js";
 import { CoveyError } from "../../../core/errors.js";
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
@@ -171,9 +172,7 @@ export async function endLoad(
 
 /** Returns as many of the first puts as fit in one command, and at least one. */
 function firstThatFit(puts: readonly PutCommand[]): readonly PutCommand[] {
-  let bytes = 0;
-  const count = puts.findIndex(({ key, json }) => (bytes += key.length + json.length) > COMMAND_BYTES_MAX);
-  return count < 0 ? puts : puts.slice(0, Math.max(count, 1));
+  return batchesOf(puts, ({ key, json }) => key.length + json.length, COMMAND_BYTES_MAX)[0]!;
 }
 
 export function refusedBy(partition: PartitionId): CoveyError {
