@@ -76,7 +76,7 @@ export const pure = [
 
 /** Modules that pure folders may import, besides each other. */
 const pureImports = [
-  "^core/(async/backoff|ballot|bounded-map|byte-writer|bytes|crypto/aead|errors|fault-tolerance|ids|json-document|node-key|partition-map|random|reached|token|version)[.]ts$",
+  "^core/(async/backoff|ballot|bounded-map|byte-writer|bytes|crypto/aead|errors|fault-tolerance|ids|json-document|lists|node-key|partition-map|random|reached|token|version)[.]ts$",
   "^replication/machine[.]ts$",
   "^node_modules/(hashring|zod)/",
   // For hashes. eslint.config.js forbids its randomness.
@@ -104,7 +104,7 @@ const browserCode = [
   "^node/admin/api/",
   "^ring/replication-factor[.]ts$",
   "^cli/dynamodb/",
-  "^core/(async/backoff|csv-fields|ids|partition-map|punctuation|random|record-splitter|token)[.]ts$",
+  "^core/(async/backoff|csv-fields|ids|lists|partition-map|punctuation|random|record-splitter|token)[.]ts$",
   "^core/(expressions|formats|partiql)/",
   "^core/(errors|items/(attribute-value|decimal|nesting))[.]ts$",
   "^cli/format[.]ts$",

@@ -3,6 +3,7 @@
  * group (S17).
  */
 import type { NodeId } from "../core/ids.js";
+import { groupBy } from "../core/lists.js";
 
 interface OnMachine {
   readonly machine: string;
@@ -10,12 +11,7 @@ interface OnMachine {
 
 /** Returns the nodes of each machine. Machines and nodes keep the order of `nodes`. */
 export function byMachine<Node extends OnMachine>(nodes: readonly Node[]): Node[][] {
-  const machines = new Map<string, Node[]>();
-  for (const node of nodes) {
-    if (!machines.has(node.machine)) machines.set(node.machine, []);
-    machines.get(node.machine)!.push(node);
-  }
-  return [...machines.values()];
+  return [...groupBy(nodes, ({ machine }) => machine).values()];
 }
 
 export function machineCountOf(nodes: readonly OnMachine[]): number {

@@ -1,4 +1,5 @@
 /** `covey status` shows one node's view of the members, partitions, moves and backups. */
+import { groupBy } from "../../core/lists.js";
 import { groupNodes, isLarge, type Grouping } from "../../node/admin/api/node-groups.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { describeSplit, upgradeOf } from "../../node/admin/api/summary.js";
@@ -142,12 +143,9 @@ function describeReplicas({ replicas: { min, max }, replicationFactor }: Overvie
  * Returns one line per reason. Moves in progress come first, so a stuck move appears before the ones queued behind it.
  */
 function describeWaiting(waiting: TopologyView["waiting"]): string {
-  const byReason = new Map<string, number[]>();
-  for (const { partition, reason } of waiting) {
-    if (!byReason.has(reason)) byReason.set(reason, []);
-    byReason.get(reason)!.push(partition);
-  }
-  const groups = [...byReason];
+  const groups = [...groupBy(waiting, ({ reason }) => reason)].map(
+    ([reason, moves]) => [reason, moves.map(({ partition }) => partition)] as const,
+  );
   const lines = groups
     .slice(0, REASONS_MAX)
     .map(([reason, partitions]) => `  ${named(partitions)}: ${reason}\n`);

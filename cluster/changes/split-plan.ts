@@ -1,5 +1,6 @@
 /** Says what a split would take, or why it cannot begin. */
 import type { Epoch, NodeId, PartitionId } from "../../core/ids.js";
+import { sum } from "../../core/lists.js";
 import { parentOf, PARTITIONS_MAX } from "../../core/partition-map.js";
 import { stayingMembers, type Topology } from "../../ring/topology.js";
 import { refused, type Refused } from "./refusal.js";
@@ -82,10 +83,6 @@ export function planSplit(
     durationMs: Math.round(durationMs),
   };
   return { kind: "plan", basedOn: epoch, from, to, ...estimates };
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, one) => total + one, 0);
 }
 
 function megabytes(bytes: number): string {

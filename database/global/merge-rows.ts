@@ -5,6 +5,7 @@ import { pause } from "../../core/async/pause.js";
 import { batchesOf } from "../../core/batches.js";
 import { CoveyError } from "../../core/errors.js";
 import type { PartitionId } from "../../core/ids.js";
+import { groupBy } from "../../core/lists.js";
 import type { Partitions } from "../../replication/partitions.js";
 import { StaleRevisionError, type MergedRow } from "../commands/global-commands.js";
 import { tokenOfItemKey } from "../records/record-key.js";
@@ -41,12 +42,7 @@ export interface Merge {
  */
 export async function mergeRows(regions: Regions, merge: Merge): Promise<ReadonlyMap<MergedRow, string>> {
   const partitions = regions.options.partitions.current;
-  const byPartition = new Map<PartitionId, MergedRow[]>();
-  for (const row of merge.rows) {
-    const partition = partitions.map.of(tokenOfItemKey(row.key));
-    if (!byPartition.has(partition)) byPartition.set(partition, []);
-    byPartition.get(partition)!.push(row);
-  }
+  const byPartition = groupBy(merge.rows, ({ key }) => partitions.map.of(tokenOfItemKey(key)));
   const failed = new Map<MergedRow, string>();
   await forEachBounded([...byPartition], PARTITION_CONCURRENCY, async ([partition, rows]) => {
     try {

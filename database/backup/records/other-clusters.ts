@@ -9,6 +9,7 @@ import type { Clock } from "../../../core/clock.js";
 import { CoveyError, type ErrorCode } from "../../../core/errors.js";
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import { formatTime } from "../../../core/format-time.js";
+import { groupBy } from "../../../core/lists.js";
 import { DamagedObjectError } from "../../../core/object-store.js";
 import { readCatalog, type Catalog, type PartCache } from "../objects/catalog.js";
 import type { BackupStore } from "../store/backup-store.js";
@@ -77,9 +78,8 @@ export class OtherCluster {
       // A damaged part may be put back.
       if (catalog.content.unreadable.length === 0) this.#cache.catalog = catalog;
     }
-    const windows = new Map<string, ArchiveSpan[]>();
-    for (const span of head.spans.toSorted((a, b) => a.from - b.from))
-      windows.set(span.tableUuid, [...(windows.get(span.tableUuid) ?? []), span]);
+    const spans = head.spans.toSorted((a, b) => a.from - b.from);
+    const windows = groupBy(spans, ({ tableUuid }) => tableUuid);
     return { ...head, catalog: catalog.content, windows };
   }
 

@@ -5,6 +5,7 @@ import { CoveyError } from "../../../core/errors.js";
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { CanonicalItem } from "../../../core/items/item-codec.js";
+import { groupBy } from "../../../core/lists.js";
 import type { Position } from "../../../core/position.js";
 import {
   forEachPartition,
@@ -142,12 +143,7 @@ export async function sendByPartition<Put extends { readonly key: Uint8Array }>(
   concurrency = LOAD_CONCURRENCY,
 ): Promise<void> {
   const now = router.current;
-  const groups = new Map<PartitionId, Put[]>();
-  for (const put of puts) {
-    const partition = now.map.of(tokenOfItemKey(put.key));
-    if (!groups.has(partition)) groups.set(partition, []);
-    groups.get(partition)!.push(put);
-  }
+  const groups = groupBy(puts, ({ key }) => now.map.of(tokenOfItemKey(key)));
   await forEachBounded([...groups], concurrency, ([partition, group]) =>
     send(now, partition, group).catch((error: unknown) => {
       if (!(error instanceof MovedError)) throw error;

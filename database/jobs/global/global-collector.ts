@@ -2,6 +2,7 @@
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { Step } from "../../../core/background.js";
 import { compareBytes, earlierKey } from "../../../core/bytes.js";
+import { sum } from "../../../core/lists.js";
 import { reached } from "../../../core/reached.js";
 import { forEachPartition } from "../../../replication/partitions.js";
 import { StaleRevisionError, unlessStale } from "../../commands/global-commands.js";
@@ -199,8 +200,4 @@ async function skipUpTo(queue: PartitionQueue, key: Uint8Array): Promise<void> {
 
 function bytesOf(queueKey: Uint8Array): number {
   return 2 * queueKey.length + TOMBSTONE_VALUE_BYTES;
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, number) => total + number, 0);
 }

@@ -1,6 +1,7 @@
 import { bytesToMapKey } from "../../../core/bytes.js";
 import { validationError } from "../../../core/errors.js";
 import { itemSize } from "../../../core/items/item-size.js";
+import { groupBy } from "../../../core/lists.js";
 import {
   consumedCapacity,
   mergeIndexUnits,
@@ -20,7 +21,6 @@ import { sharingBudget } from "../../commands/item-command.js";
 import { decodeWriteResult, type WriteResult, type Written } from "../../commands/write-result.js";
 import type { RequestContext } from "../../database.js";
 import { openResult } from "../../sealing/sealed-result.js";
-import type { TableDefinition } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
 import { structure, type Shape } from "../../validation/shape.js";
 import { checkedDelete, placeDelete } from "../items/delete-item.js";
@@ -278,8 +278,7 @@ function buildResponse(
   writes: readonly TransactionWrite[],
   written: readonly Written[] | undefined,
 ): TransactResponse {
-  const byTable = new Map<TableDefinition, number[]>();
-  for (const [i, { table }] of writes.entries()) byTable.set(table, [...(byTable.get(table) ?? []), i]);
+  const byTable = groupBy(writes.keys(), (i) => writes[i]!.table);
   const capacities: ConsumedCapacity[] = [];
   const metrics = new Map<string, ItemCollectionMetrics[]>();
   for (const [table, positions] of byTable) {

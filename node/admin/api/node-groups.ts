@@ -1,4 +1,5 @@
 /** How the console and the commands keep a list of hundreds of nodes short. */
+import { groupBy } from "../../../core/lists.js";
 
 /** Up to this size, a cluster is shown node by node. */
 const SMALL_NODES_MAX = 24;
@@ -71,15 +72,9 @@ export function nameFew(names: readonly string[]): string {
     : names.join(", ");
 }
 
-/** Groups items by key, in order of first appearance. Node.js 20 lacks `Map.groupBy`. */
+/** Groups items by key, in order of first appearance. */
 export function divide<Item>(items: readonly Item[], keyOf: (item: Item) => string): Item[][] {
-  const parts = new Map<string, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (!parts.has(key)) parts.set(key, []);
-    parts.get(key)!.push(item);
-  }
-  return [...parts.values()];
+  return [...groupBy(items, keyOf).values()];
 }
 
 function rankOf(condition: string): number {

@@ -1,4 +1,5 @@
 /** What the console and the commands both derive from the routes under `/cluster`. */
+import { sum } from "../../../core/lists.js";
 import { groupNodes, isLarge, type Grouping, type NodeGroup } from "./node-groups.js";
 import type { RouteOutput } from "./routes.js";
 
@@ -66,10 +67,6 @@ export function nodeRowsOf(nodes: readonly ClusterNode[], by?: Grouping): NodeRo
       return { ...row, load, details };
     },
   );
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
 }
 
 /** Sums up the responses of `/cluster/nodes` and `/topology` in one sentence. */
