@@ -140,6 +140,11 @@ export function expired(): CoveyError {
   return new CoveyError("ServiceUnavailable", "the request timed out before this node could serve it");
 }
 
+/** Creates the error for work that a node abandons because it is stopping. */
+export function nodeStopping(): CoveyError {
+  return new CoveyError("ServiceUnavailable", "this node is stopping");
+}
+
 /**
  * Creates the error for a request that hit a limit and had no effect. `what` names the limit, such as "requests of this
  * node".

@@ -4,7 +4,7 @@
  * copy until a refresh succeeds, because losing the system group must not block item requests.
  */
 import type { Clock } from "../../core/clock.js";
-import { CoveyError } from "../../core/errors.js";
+import { CoveyError, nodeStopping } from "../../core/errors.js";
 import { pause } from "../../core/async/pause.js";
 
 /** Beyond this age, using the copy starts a refresh in the background. */
@@ -67,7 +67,7 @@ export class Freshness {
   stop(): void {
     this.#isStopped = true;
     this.#stopTicking?.();
-    this.#release([...this.#waiting], new CoveyError("ServiceUnavailable", "this node is stopping"));
+    this.#release([...this.#waiting], nodeStopping());
   }
 
   get #hasGivenUp(): boolean {

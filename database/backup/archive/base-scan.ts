@@ -2,7 +2,7 @@
  * Makes a base: a scan of a live table, which the log later corrects (B9, B10). The cursor is saved in the system group
  * after each object, so any node can continue. Of two nodes that scan at once, the one that fails to save stops.
  */
-import { CoveyError } from "../../../core/errors.js";
+import { nodeStopping } from "../../../core/errors.js";
 import type { PartitionId } from "../../../core/ids.js";
 import { Semaphore } from "../../../core/async/semaphore.js";
 import { followSplits, type Partitions } from "../../../replication/partitions.js";
@@ -91,7 +91,7 @@ export class BaseScan {
     };
     await partitions.catchUp();
     while (partition !== undefined && !writer.isFull) {
-      if (signal.aborted) throw new CoveyError("ServiceUnavailable", "this node is stopping");
+      if (signal.aborted) throw nodeStopping();
       if (!this.#isCurrent(archive) || !isWanted()) return undefined;
       await background.step("archive", () => followSplits(partitions, scanPage), signal);
     }

@@ -4,7 +4,7 @@
  * is still correct. Methods reject with CoveyError.
  */
 import { sharedRuns, singleFlight } from "../../../core/async/single-flight.js";
-import { CoveyError } from "../../../core/errors.js";
+import { CoveyError, nodeStopping } from "../../../core/errors.js";
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { Epoch, PartitionId } from "../../../core/ids.js";
 import { pause } from "../../../core/async/pause.js";
@@ -379,7 +379,7 @@ export class Rounds {
   }
 
   #checkRunning(): void {
-    if (this.#signal().aborted) throw new CoveyError("ServiceUnavailable", "this node is stopping");
+    if (this.#signal().aborted) throw nodeStopping();
   }
 }
 

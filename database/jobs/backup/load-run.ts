@@ -8,7 +8,7 @@
  *
  * A job that fails deletes its table in the write that ends it. Deleting the table cancels the job.
  */
-import { CoveyError } from "../../../core/errors.js";
+import { nodeStopping } from "../../../core/errors.js";
 import type { Epoch } from "../../../core/ids.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
 import type { BackupServices } from "../../backup/backup-services.js";
@@ -143,7 +143,7 @@ class LoadRun<State extends LoadState> {
         work(loader);
       },
       checkpoint: async (progress) => {
-        if (this.#run.signal.aborted) throw new CoveyError("ServiceUnavailable", "this node is stopping");
+        if (this.#run.signal.aborted) throw nodeStopping();
         checkedEntry(this.#run.job.state, this.#options);
         if (clock.monotonicMs() - savedAtMs < SAVE_INTERVAL_MS) return;
         await loader.flush();

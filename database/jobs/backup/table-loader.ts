@@ -1,7 +1,7 @@
 /** Sends the items of a restore or import to their partitions in `load` commands (B17). */
 import { batchesOf } from "../../../core/batches.js";
 import { bytesToMapKey } from "../../../core/bytes.js";
-import { CoveyError } from "../../../core/errors.js";
+import { CoveyError, nodeStopping } from "../../../core/errors.js";
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { CanonicalItem } from "../../../core/items/item-codec.js";
@@ -102,7 +102,7 @@ export class TableLoader {
     const indexCount = indexCountOf(this.#table);
     let countMax = Math.ceil(COMMAND_ROWS_MAX / (1 + indexCount));
     for (let sent = 0; sent < all.length;) {
-      if (signal.aborted) throw new CoveyError("ServiceUnavailable", "this node is stopping");
+      if (signal.aborted) throw nodeStopping();
       const puts = firstThatFit(all.slice(sent, sent + countMax));
       const result = await step(() =>
         this.#load(partitions, partition, { term, sequence: ++this.#sequence, puts }),

@@ -9,7 +9,7 @@
  */
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import { asBuffer } from "../../../core/bytes.js";
-import { abridged, CoveyError } from "../../../core/errors.js";
+import { abridged, CoveyError, nodeStopping } from "../../../core/errors.js";
 import { InvalidInput } from "../../../core/formats/invalid-input.js";
 import type { ListedObject } from "../../../core/object-store.js";
 import type { ParsedRecord } from "../../backup/formats/import-lines.js";
@@ -246,7 +246,7 @@ class BulkLoad {
 
   /** Changes the record often enough that no other node takes over. Rejects if this attempt must stop. */
   async #keepAlive(): Promise<void> {
-    if (this.#run.signal.aborted) throw new CoveyError("ServiceUnavailable", "this node is stopping");
+    if (this.#run.signal.aborted) throw nodeStopping();
     this.#checkedTable();
     if (this.#options.clock.monotonicMs() - this.#savedAtMs >= SAVE_INTERVAL_MS) await this.#save({});
     else await this.#lastSave;

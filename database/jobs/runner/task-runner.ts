@@ -1,6 +1,6 @@
 /** Runs the attempts of one job: cancels them when the node stops, counts them, and logs their failures. */
 import { setMaxListeners } from "node:events";
-import { CoveyError } from "../../../core/errors.js";
+import { CoveyError, nodeStopping } from "../../../core/errors.js";
 import { pause } from "../../../core/async/pause.js";
 import type { Attempt, JobContext } from "./job.js";
 
@@ -86,7 +86,7 @@ export class TaskRunner {
     const { signal } = this;
     const { clock, background } = this.#context;
     const throwIfStopped = (): void => {
-      if (signal.aborted) throw new CoveyError("ServiceUnavailable", "this node is stopping");
+      if (signal.aborted) throw nodeStopping();
     };
     // `runNow` may start a task before the runner has started. Such a task runs to its end, unless it pauses.
     const isStoppable = !signal.aborted;
