@@ -8,6 +8,8 @@
 
 /** Tokens go from 0 to one less than this. */
 export const TOKEN_COUNT = 2 ** 32;
+/** The length of a token in a key. */
+export const TOKEN_BYTES = 4;
 
 /**
  * Returns the token as an unsigned 32-bit integer. `key` is the order-preserving encoding of the partition key's value.

@@ -47,6 +47,8 @@ export type Evaluation =
    */
   | { readonly kind: "tooEarly" };
 
+export const TOO_EARLY: Evaluation = { kind: "tooEarly" };
+
 export interface WriteContext {
   /** The value of each of the command's keys, in order, as if all earlier commands had been applied. */
   readonly values: readonly (Uint8Array | undefined)[];

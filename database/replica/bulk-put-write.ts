@@ -5,7 +5,12 @@
 import { asBuffer } from "../../core/bytes.js";
 import { REQUEST_WORK_EXCEEDED } from "../../core/items/work-budget.js";
 import { reached } from "../../core/reached.js";
-import type { Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
+import {
+  TOO_EARLY,
+  type Evaluation,
+  type WriteCommand,
+  type WriteContext,
+} from "../../replication/machine.js";
 import {
   encodeBulkPutResult,
   type BatchOrder,
@@ -35,7 +40,6 @@ const OTHER_REASON = "The table refused the item";
 const WORK_REASON =
   "The condition needs too much work for a bulk load; compare fewer large values, or write this item with PutItem";
 
-const TOO_EARLY: Evaluation = { kind: "tooEarly" };
 const REFUSED: Evaluation = {
   kind: "result",
   result: encodeBulkPutResult({ kind: "refused" }),

@@ -3,7 +3,12 @@ import { laterKey } from "../../core/bytes.js";
 import { decodeItem } from "../../core/items/item-codec.js";
 import { comparePositions } from "../../core/position.js";
 import { reached } from "../../core/reached.js";
-import type { Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
+import {
+  TOO_EARLY,
+  type Evaluation,
+  type WriteCommand,
+  type WriteContext,
+} from "../../replication/machine.js";
 import {
   encodeGlobalResult,
   STALE_REVISION,
@@ -44,7 +49,6 @@ import { isConcurrent } from "./versions.js";
 /** Limit for the entry of a merge, with index rows. The item that reaches the limit is the last one included. */
 const ENTRY_BYTES_MAX = 1024 * 1024;
 
-const TOO_EARLY: Evaluation = { kind: "tooEarly" };
 const STALE: Evaluation = { kind: "result", result: STALE_REVISION, isTransient: true };
 const DONE: GlobalResult = { conflicts: 0, skipped: [] };
 

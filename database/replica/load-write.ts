@@ -5,7 +5,13 @@
  */
 import { ByteWriter } from "../../core/byte-writer.js";
 import { compareBytes } from "../../core/bytes.js";
-import type { Effect, Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
+import {
+  TOO_EARLY,
+  type Effect,
+  type Evaluation,
+  type WriteCommand,
+  type WriteContext,
+} from "../../replication/machine.js";
 import type { PutCommand } from "../commands/item-command.js";
 import {
   encodeLoadResult,
@@ -26,7 +32,6 @@ import { isNewIndexRow } from "./prepared-write.js";
 
 /** Limit for one log entry, with index rows. The put that reaches the limit is the last one included. */
 const ENTRY_BYTES_MAX = 1024 * 1024;
-const TOO_EARLY: Evaluation = { kind: "tooEarly" };
 
 export function loadWrite(command: LoadCommand, tables: TableLookup, services: ChangeServices): WriteCommand {
   const { tableId, term, sequence, puts } = command;

@@ -2,6 +2,7 @@
 import { asBuffer, compareBytes, keyAfter, prefixEnd } from "../../core/bytes.js";
 import type { TokenRange } from "../../core/partition-map.js";
 import { RecordKind } from "../../core/record-kind.js";
+import { TOKEN_BYTES } from "../../core/token.js";
 import type { PartitionView, Range, Row } from "../../replication/machine.js";
 import { CHANGE_TOKEN_AT } from "../records/change-record.js";
 import {
@@ -12,7 +13,6 @@ import {
 } from "../records/derived-key.js";
 import { ITEM_TOKEN_AT, LOCAL_INDEX_TOKEN_AT, rangeOfPrefix, rangeOfTokens } from "../records/record-key.js";
 
-const TOKEN_BYTES = 4;
 /** The offset of the token in the keys of each kind of row that belongs to one. */
 const TOKEN_AT: Readonly<Record<number, number | undefined>> = {
   [RecordKind.item]: ITEM_TOKEN_AT,

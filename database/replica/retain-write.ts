@@ -14,7 +14,7 @@ import { isClosedTable, readDerivedList } from "../records/table-statistics-reco
 export const STREAM_RETENTION_MS = 24 * 60 * 60 * 1000;
 
 const DONE: Evaluation = { kind: "result", result: RETAIN_DONE };
-const TOO_EARLY: Evaluation = { kind: "result", result: RETAIN_TOO_EARLY };
+const STILL_RETAINED: Evaluation = { kind: "result", result: RETAIN_TOO_EARLY };
 
 export function retainWrite(command: RetainCommand): WriteCommand {
   const { tableId, streamId, upTo, newestMs, isWhole } = command;
@@ -25,10 +25,10 @@ export function retainWrite(command: RetainCommand): WriteCommand {
       const [table, before] = context.values;
       // Nothing to do if the table has no rows in this partition, or is closed and will be swept anyway.
       if (table === undefined || isClosedTable(table)) return DONE;
-      if (isWhole && readDerivedList(table)?.numbers.includes(streamId) === true) return TOO_EARLY;
+      if (isWhole && readDerivedList(table)?.numbers.includes(streamId) === true) return STILL_RETAINED;
       if (!isWhole && before !== undefined && comparePoints(upTo, decodePoint(before)) <= 0) return DONE;
       const nowMs = context.agreedMs();
-      if (nowMs === undefined || nowMs - newestMs < STREAM_RETENTION_MS) return TOO_EARLY;
+      if (nowMs === undefined || nowMs - newestMs < STREAM_RETENTION_MS) return STILL_RETAINED;
       const { gte, lt } = rangeOfStream(tableId, streamId, STREAM_START, upTo);
       const mark: Effect = isWhole ? { key: trimmed } : { key: trimmed, value: encodePoint(upTo) };
       return { kind: "write", effects: [{ key: gte, end: lt }, mark], result: RETAIN_DONE };

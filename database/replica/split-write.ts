@@ -5,7 +5,13 @@ import { reached } from "../../core/reached.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { LocalPartition } from "../../replication/local-partitions.js";
 import { encodeRange, RANGE_KEY, type RangeRecord } from "../../replication/log/range-record.js";
-import type { Effect, Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
+import {
+  TOO_EARLY,
+  type Effect,
+  type Evaluation,
+  type WriteCommand,
+  type WriteContext,
+} from "../../replication/machine.js";
 import { encodeSealTime, type SplitCommand, type SweepHalfCommand } from "../commands/split-commands.js";
 import { indexOfGlobalIndexKey, indexStatisticsKey } from "../records/derived-key.js";
 import { isCollectionKey, localIndexOfKey, statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
@@ -21,7 +27,6 @@ const REST_MS = 10_000;
 /** The kinds of row that statistics count. */
 const COUNTED_KINDS: readonly number[] = [RecordKind.item, RecordKind.localIndex, RecordKind.globalIndex];
 
-const TOO_EARLY: Evaluation = { kind: "tooEarly" };
 const NOT_SEALED = encodeSealTime(undefined);
 const UNCHANGED: Evaluation = { kind: "result", result: NOT_SEALED };
 

@@ -7,7 +7,7 @@ import { bytesToMapKey } from "../../core/bytes.js";
 import type { PartitionId } from "../../core/ids.js";
 import { TransactionBudget } from "../../core/items/work-budget.js";
 import { reached } from "../../core/reached.js";
-import type { Effect, Evaluation, WriteContext } from "../../replication/machine.js";
+import { TOO_EARLY, type Effect, type Evaluation, type WriteContext } from "../../replication/machine.js";
 import { lockKey } from "../../replication/log/locks.js";
 import { BATCH_BYTES_MAX, MEBIBYTE } from "../../replication/message-limits.js";
 import type { ItemWriteCommand } from "../commands/item-command.js";
@@ -70,8 +70,6 @@ export interface ParticipantInputs extends ChangeServices {
   /** Maximum bytes that one `finish` entry applies (T17). */
   readonly finishBytesMax: number;
 }
-
-const TOO_EARLY: Evaluation = { kind: "tooEarly" };
 
 /** Evaluates one transaction command in one partition. */
 export class TransactionWrite {

@@ -24,7 +24,9 @@ const placeSchema = z.object({
   S3Bucket: z.string(),
   S3KeyPrefix: z.string().optional(),
 });
-const compressionSchema = z.enum(["GZIP", "ZSTD", "NONE"]).optional();
+
+export const COMPRESSION_TYPES = ["GZIP", "ZSTD", "NONE"] as const;
+const compressionSchema = z.enum(COMPRESSION_TYPES).optional();
 
 const importSchema = loadSchema.extend({
   /** The members of the request, which DescribeImport returns. */

@@ -1,7 +1,7 @@
 import { validationError } from "../../../core/errors.js";
 import { checkObjectName, ObjectStoreError, type ListedObject } from "../../../core/object-store.js";
 import { digestOfFiles, listImportFiles } from "../../backup/formats/import-files.js";
-import type { BucketPlace, ImportRequest } from "../../backup/records/load-jobs.js";
+import { COMPRESSION_TYPES, type BucketPlace, type ImportRequest } from "../../backup/records/load-jobs.js";
 import type { RequestContext } from "../../database.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import { tableArn } from "../../tables/table-description.js";
@@ -61,7 +61,7 @@ export const importTable: Operation<ImportTableRequest> = {
         },
       }),
     }),
-    InputCompressionType: { kind: "string", values: ["GZIP", "ZSTD", "NONE"] },
+    InputCompressionType: { kind: "string", values: COMPRESSION_TYPES },
     TableCreationParameters: structure(
       "TableCreationParameters",
       {

@@ -3,7 +3,7 @@ import { checkObjectName } from "../../../core/object-store.js";
 import { CLUSTER_VERSION_0_2 } from "../../../core/version.js";
 import { bytesOfFiles, digestOfFiles } from "../../backup/formats/import-files.js";
 import { exportsFolder } from "../../backup/records/exports.js";
-import type { BulkLoadState } from "../../backup/records/load-jobs.js";
+import { COMPRESSION_TYPES, type BulkLoadState } from "../../backup/records/load-jobs.js";
 import { isGlobal } from "../../global/global-table.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import { derivedDataOf } from "../../tables/derived-data.js";
@@ -67,7 +67,7 @@ export const startBulkPutItems: Operation<StartRequest> = {
       {
         ...PLACE,
         InputFormat: { kind: "string", required: true, values: ["DYNAMODB_JSON", "ION"] },
-        InputCompressionType: { kind: "string", values: ["GZIP", "ZSTD", "NONE"] },
+        InputCompressionType: { kind: "string", values: COMPRESSION_TYPES },
       },
       { required: true },
     ),

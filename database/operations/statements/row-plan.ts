@@ -3,6 +3,7 @@
  * table or index.
  */
 import { compareBytes, keyAfter } from "../../../core/bytes.js";
+import { TOKEN_BYTES } from "../../../core/token.js";
 import { type PartitionRouter, type ReadOptions, followSplits } from "../../../replication/partitions.js";
 import { encodeReadRequest, type PageRequest } from "../../commands/read-request.js";
 import { decodePage, type Page } from "../../commands/read-result.js";
@@ -13,7 +14,6 @@ import { scanTokens } from "../items/token-scan.js";
 import { foreignToken } from "./next-token.js";
 
 const TOKEN_MAX = 0xffffffff;
-const TOKEN_BYTES = 4;
 
 export interface RowPlan {
   /** The key ranges to read, in order. A scan has a single range, whose `token` is the first token to read. */
