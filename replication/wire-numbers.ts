@@ -1,6 +1,6 @@
 /**
  * Between nodes, the system group has the founding count as its number, as in release 0.1.0. The first child has that number
- * too, so in messages the two trade places (ADR 0028).
+ * too, so in messages the two swap places (ADR 0028).
  */
 import { SYSTEM_PARTITION, type PartitionId } from "../core/ids.js";
 import type { PeerMessage } from "./messages.js";
@@ -10,8 +10,8 @@ import type { Transport } from "./transport.js";
 export function renumbered<M extends PeerMessage>(message: M, foundingCount: number): M;
 export function renumbered(message: PeerMessage, foundingCount: number): PeerMessage {
   if (message.kind === "control") return message;
-  if (message.kind !== "digest") return traded(message, foundingCount);
-  return { ...message, partitions: message.partitions.map((one) => traded(one, foundingCount)) };
+  if (message.kind !== "digest") return swapped(message, foundingCount);
+  return { ...message, partitions: message.partitions.map((one) => swapped(one, foundingCount)) };
 }
 
 /** Returns a transport that converts the messages that it sends. */
@@ -24,7 +24,7 @@ export function renumbering(transport: Transport, foundingCount: number): Transp
   };
 }
 
-function traded<T extends { readonly partition: PartitionId }>(about: T, foundingCount: number): T {
+function swapped<T extends { readonly partition: PartitionId }>(about: T, foundingCount: number): T {
   if (about.partition === SYSTEM_PARTITION) return { ...about, partition: foundingCount };
   return about.partition === foundingCount ? { ...about, partition: SYSTEM_PARTITION } : about;
 }

@@ -48,7 +48,7 @@ export class SinkWorker {
   /** Resolves once the stream is disabled or deleted and nothing is left to deliver. */
   readonly ended: Promise<void>;
   readonly #consumer: StreamConsumer;
-  #gatherer: Batcher | undefined;
+  #batcher: Batcher | undefined;
   readonly #clock: Clock;
   readonly #abort = new AbortController();
   #refused = 0;
@@ -129,13 +129,13 @@ export class SinkWorker {
       waitMs: sink.waitMs,
       deliver: (records) => sink.deliver(records, signal).then(refuse),
     });
-    this.#gatherer = batcher;
+    this.#batcher = batcher;
     return (records, shardId) => batcher.add(records, shardId);
   }
 
   /** Resolves once in-flight deliveries have finished and the checkpoints are saved. */
   async stop(): Promise<void> {
-    this.#gatherer?.stopBatching();
+    this.#batcher?.stopBatching();
     const cancel = this.#clock.after(STOP_MS, () => this.#abort.abort());
     await this.#consumer.stop();
     cancel();

@@ -17,7 +17,7 @@ import { Group, type GroupContext } from "./group.js";
 /** A group can be evicted this long after its last search. One that did not fit is retried after the same delay. */
 const IDLE_MS = 60_000;
 /** How many groups that did not fit are remembered. */
-const UNFIT_MAX = 4_096;
+const REMEMBERED_GROUPS_MAX = 4_096;
 /** No group is loaded ahead of a search once this part of the memory is used. */
 const PRELOAD_PART = 0.9;
 /** Loads stop at this fraction of the limit, which leaves room for loaded groups to grow. */
@@ -50,7 +50,7 @@ export class VectorCache {
   readonly #unsearched = new Set<Group>();
   readonly #searched = new Set<Group>();
   /** The names of groups that did not fit or were evicted, with the time from which a search may load them again. */
-  readonly #unfit = new BoundedMap<string, number>(UNFIT_MAX);
+  readonly #loadableAtMs = new BoundedMap<string, number>(REMEMBERED_GROUPS_MAX);
   #limitBytes: number;
   #context: GroupContext | undefined;
   #rowScanMs = -Infinity;
@@ -79,7 +79,7 @@ export class VectorCache {
     const name = this.#nameOf(source);
     const group =
       this.#existing(name, source) ??
-      ((this.#unfit.get(name) ?? nowMs) <= nowMs ? this.#add(name, source) : undefined);
+      ((this.#loadableAtMs.get(name) ?? nowMs) <= nowMs ? this.#add(name, source) : undefined);
     if (group !== undefined && this.#markSearched(group, nowMs)) return group;
     this.#rowScanMs = nowMs;
     this.counters.rowScans++;
@@ -90,7 +90,7 @@ export class VectorCache {
   preload(source: GroupSource): void {
     if (this.usedBytes >= PRELOAD_PART * this.#limitBytes) return;
     const name = this.#nameOf(source);
-    if (this.#existing(name, source) !== undefined || this.#unfit.has(name)) return;
+    if (this.#existing(name, source) !== undefined || this.#loadableAtMs.has(name)) return;
     const group = this.#add(name, source);
     if (group !== undefined) this.#reserve(group, 0);
   }
@@ -163,7 +163,7 @@ export class VectorCache {
     const group = new Group(name, source, this.#context);
     this.#groups.set(name, group);
     this.#unsearched.add(group);
-    this.#unfit.delete(name);
+    this.#loadableAtMs.delete(name);
     this.counters.loads++;
     return group;
   }
@@ -199,7 +199,7 @@ export class VectorCache {
       const isIdle = ({ searchedMs }: Group): boolean => searchedMs + IDLE_MS <= nowMs;
       const [oldest] = this.#unsearched.size > 0 ? this.#unsearched : this.#searched;
       const evicted = isIdle(oldest!) && !isIdle(group) ? oldest! : group;
-      this.#unfit.set(evicted.name, isIdle(evicted) ? nowMs : nowMs + IDLE_MS);
+      this.#loadableAtMs.set(evicted.name, isIdle(evicted) ? nowMs : nowMs + IDLE_MS);
       this.drop(evicted);
       if (evicted === group) return false;
     }

@@ -10,7 +10,7 @@ it("stream delivery sends at most 8 concurrent requests to a receiver that has j
   let underWay = 0;
   let most = 0;
   const delivered = new Set<string>();
-  const gatherer = new Batcher({
+  const batcher = new Batcher({
     clock: new SystemClock(),
     recordsMin: shards.length,
     waitMs: 60_000,
@@ -22,7 +22,7 @@ it("stream delivery sends at most 8 concurrent requests to a receiver that has j
       for (const { eventID } of records) delivered.add(eventID);
     },
   });
-  const addAll = () => Promise.allSettled(shards.map((shard) => gatherer.add([recordOf(shard, 1)], shard)));
+  const addAll = () => Promise.allSettled(shards.map((shard) => batcher.add([recordOf(shard, 1)], shard)));
   const failures = async () => (await addAll()).filter(({ status }) => status === "rejected").length;
   expect(await failures()).toBe(50);
   expect(most).toBe(1);

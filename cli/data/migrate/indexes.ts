@@ -61,9 +61,9 @@ export async function removeIndexesFor(run: Run, source: TableDescription, item:
   const { target, job } = run;
   const table = await settledTarget(run);
   for (const index of indexesOf(table)) {
-    const misfit = misfitOf(source, index, item);
-    if (misfit === undefined) continue;
-    job.note(`an item's ${misfit} does not fit the index ${index.IndexName}, which will be built later`);
+    const attribute = invalidAttributeOf(source, index, item);
+    if (attribute === undefined) continue;
+    job.note(`an item's ${attribute} does not fit the index ${index.IndexName}, which will be built later`);
     await target.api.call(
       "UpdateTable",
       { TableName: target.table, ...removeIndexChange(table, index.IndexName!) },
@@ -74,7 +74,7 @@ export async function removeIndexesFor(run: Run, source: TableDescription, item:
 }
 
 /** Returns the name of an attribute for which the index may refuse the item. */
-function misfitOf(source: TableDescription, index: AnyIndex, item: Item): string | undefined {
+function invalidAttributeOf(source: TableDescription, index: AnyIndex, item: Item): string | undefined {
   const vector = index.VectorAttribute?.AttributeName;
   if (vector !== undefined && Object.hasOwn(item, vector) && !vectorIn(item, index)) return vector;
   return definitionsFor(source, [index]).find(({ AttributeName, AttributeType }) => {

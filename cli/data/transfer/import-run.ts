@@ -173,7 +173,7 @@ export class ImportRun {
 }
 
 /** Reads all files as an import would, for `--dry-run`. */
-export async function rehearse(job: Job, plan: ImportPlan): Promise<ImportResult> {
+export async function dryRun(job: Job, plan: ImportPlan): Promise<ImportResult> {
   let [items, rejected] = [0, 0];
   const watchKey = watchRepeatedKeys(plan.table, (text) => job.note(text));
   const count = (lines: Iterable<Line>): void => {

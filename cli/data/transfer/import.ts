@@ -17,7 +17,7 @@ import {
 } from "../../dynamodb/tables.js";
 import { CommandError } from "../../command-context.js";
 import { describeTable, requireRegion, type Session } from "../session.js";
-import { ImportRun, rehearse, type ImportPlan, type ImportResult, type RunOptions } from "./import-run.js";
+import { ImportRun, dryRun, type ImportPlan, type ImportResult, type RunOptions } from "./import-run.js";
 import { Job } from "./job.js";
 import { keepHeapSmall } from "./small-heap.js";
 import { gunzip, sourcesOf, type Source } from "./source.js";
@@ -59,7 +59,7 @@ export async function importItems(
       for (const plan of await plansOf(context, name, paths)) {
         const table = await readyTable(context, plan);
         run = options.dryRun ? undefined : await ImportRun.open(session, job, { ...plan, table }, options);
-        const result = await (run?.write() ?? rehearse(job, plan));
+        const result = await (run?.write() ?? dryRun(job, plan));
         run = undefined;
         if (result.rejected === 0) job.note(result.summary);
         else results.push(result);
