@@ -7,6 +7,7 @@ import { readFileSync } from "node:fs";
 import { DynamoDBClient, GetItemCommand, PutItemCommand } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { fillLarge, LARGE_TABLE } from "../../../bench/attacks/large-items.js";
+import { V8_FLAGS } from "../../../node/v8-flags.js";
 import { needs } from "../../harness/requirements.js";
 import { sdkClient } from "../support/message-table.js";
 import { metricOf, untilMetric } from "../support/metrics.js";
@@ -28,6 +29,7 @@ const SAMPLE_MS = 20;
 
 const nodes = useNodes({
   count: 1,
+  nodeFlags: V8_FLAGS,
   environment: {
     COVEY_MEMORY_SIZE_MAX: String(BOUND_MEBIBYTES * MEBIBYTE),
     COVEY_HTTP_RECEIVE_TIMEOUT: `${TIMEOUT_MS}ms`,
@@ -69,8 +71,8 @@ it(
         expect((await client.send(get)).Item).toEqual(key);
       }
       await attacks.shown(/^every compressed request got a response$/);
-      // While the attackers keep querying, some response is almost always on its way. Frozen, they send nothing new
-      // but stay connected, so the node itself must release the memory.
+      // Stop the attackers, or a response is always in flight. They stay connected, so the node must free the memory
+      // itself.
       attacks.signal("SIGSTOP");
       for (const share of ["messages", "responses"])
         await untilMetric(
