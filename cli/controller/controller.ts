@@ -16,6 +16,7 @@ import type { Workload, WorkloadView } from "./kubernetes/workload.js";
 import type { Observation, Observer } from "./observation.js";
 import { policyOf } from "./policy.js";
 import { isChanging } from "./rules/autoscaling.js";
+import { hasFormedNow } from "./rules/bootstrap.js";
 import { decide, notesAfter } from "./rules/decision.js";
 import { LoadHistory } from "./rules/load-history.js";
 import { isStranded } from "./rules/replacement.js";
@@ -74,7 +75,7 @@ export class Controller {
 
   /** A standby instance also decides, without acting, because its readiness depends on the decision. */
   async #step(set: WorkloadView, isActive: boolean): Promise<Report> {
-    const { observer, lease } = this.#options;
+    const { observer, lease, workload } = this.#options;
     const policy = policyOf(set.annotations);
     const seen = await observer.observe(set);
     const situation = this.#situationOf(set, policy, seen);
@@ -83,6 +84,9 @@ export class Controller {
     if (!isActive) return { kind: decision.kind, message };
     if (!(await lease.update(notesAfter(situation, decision), message)))
       throw new CommandError("another instance has taken over");
+    // This is not a decision, or a standby instance would never be ready beside an active one of release 0.1.0.
+    const hasFormed = hasFormedNow(situation);
+    if (hasFormed !== undefined && hasFormed !== set.hasFormed) await workload.recordFormed(hasFormed, set);
     try {
       await this.#carryOut(decision, set, seen);
     } catch (error) {

@@ -117,6 +117,10 @@ const cluster = {
     defaultText: "1 without seeds, 0 with seeds",
     cost: "All nodes of a new cluster need the same value. They wait until all of them are running. Each `covey start` counts once, however many nodes it runs. When a cluster of one node grows, give that node `seeds` and set this to 0.",
   }),
+  joinOnly: toggle(false, {
+    summary: "Never form a new cluster, whatever `expect` says",
+    cost: "For tools that turn it on once the cluster has formed, as the Helm chart does. A node that has lost its data then waits for that cluster.",
+  }),
   partitions: setting(
     z
       .int()
@@ -444,7 +448,7 @@ export type NodeConfig = Readonly<
 
 /** Fills in the defaults that depend on other settings. */
 export function withDerivedSettings(given: Given, hostName: string): NodeConfig {
-  const expect = given.expect ?? (given.seeds.length === 0 ? 1 : 0);
+  const expect = given.joinOnly ? 0 : (given.expect ?? (given.seeds.length === 0 ? 1 : 0));
   const name = given.name ?? (NAME.test(hostName) ? hostName : "covey");
   // `cli/cores` replaces "auto" with a number.
   const cores = typeof given.cores === "number" ? given.cores : 1;

@@ -9,7 +9,7 @@ import { CHART } from "../support/kubernetes/kubectl.js";
 
 /** The settings that the chart sets itself, and those that would break its probes or the controller. */
 const RESERVED =
-  /Host$|Port$|^(tls|objectStore|clusterSecret)|^(dataDirectory|name|clusterName|machine|zone|seeds|expect|host|allowedHosts|whenRemoved|insecure|auth|administrator|backupBucket)$/;
+  /Host$|Port$|^(tls|objectStore|clusterSecret)|^(dataDirectory|name|clusterName|machine|zone|seeds|expect|joinOnly|host|allowedHosts|whenRemoved|insecure|auth|administrator|backupBucket)$/;
 
 /** The settings that `settings` in the values may hold. */
 export const CHART_SETTINGS = settingNames.filter((name) => !RESERVED.test(publicNameOf(name)));

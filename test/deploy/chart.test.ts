@@ -50,9 +50,9 @@ function matches(selector: Labels, labels: Labels = {}): boolean {
 }
 
 /** Returns the configuration of the node in the pod with the highest ordinal that anyone is likely to run. */
-function configOf(objects: Objects, namespace = "covey") {
+function configOf(objects: Objects, namespace = "covey", configMaps = {}) {
   const set = statefulSetOf(objects);
-  const pod = { name: `${set.metadata!.name}-999`, namespace, ip: "10.0.0.1" };
+  const pod = { name: `${set.metadata!.name}-999`, namespace, ip: "10.0.0.1", configMaps };
   const environment = { COVEY_DATA: "/data", ...environmentOf(set, pod) };
   const { config, warnings } = resolveConfig({ flags: {}, environment });
   expect(warnings).toEqual([]);
@@ -203,6 +203,18 @@ describe("the Helm chart", needs("helm"), () => {
       objectStore: "http://minio.storage:9000",
       backupBucket: "mine",
     });
+  });
+
+  it("lets no node form a cluster once the controller has recorded that there is one", () => {
+    const objects = render({ values: { pods: 1 } });
+    const name = statefulSetOf(objects).metadata!.annotations!["covey/bootstrap-config-map"]!;
+    const expectWith = (data: object) => configOf(objects, "covey", { [name]: data }).expect;
+    expect([{}, { formed: "false" }, { formed: "true" }].map(expectWith)).toEqual([1, 1, 0]);
+    const maps = ofKind<{ data?: object }>(objects, "ConfigMap");
+    expect(maps.map(({ metadata, data }) => [metadata.name, data])).toEqual([[name, undefined]]);
+    expect(everywhere(objects, "rules").flat()).toContainEqual(
+      expect.objectContaining({ resourceNames: [name], verbs: ["get", "update"] }),
+    );
   });
 
   it("maps every setting to its environment variable, and sets none twice", () => {

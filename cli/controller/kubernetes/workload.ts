@@ -1,4 +1,4 @@
-/** Reads and changes a StatefulSet, its pods and their claims. */
+/** Reads and changes a StatefulSet, its pods, their claims, and the ConfigMap that says whether the cluster has formed. */
 import { z } from "zod";
 import type { Claim, Pod, Pods } from "../rules/state.js";
 import type { ApiClient } from "./api-client.js";
@@ -53,12 +53,17 @@ const podSchema = z.object({
 
 const claimSchema = z.object({ metadata, status: z.object({ phase: z.string().optional() }) });
 
+/** Keeps unknown fields, because an update replaces the whole object. */
+const configMapSchema = z.looseObject({ metadata: z.looseObject({ name: z.string() }), data: texts });
+
 export interface WorkloadView extends Pods {
   readonly uid: string;
   readonly resourceVersion: string;
   readonly annotations: Readonly<Record<string, string>>;
   /** The IP addresses of the pods that are ready. */
   readonly readyHosts: readonly string[];
+  /** Holds `hasFormed`. Undefined if the StatefulSet names none, as in the chart of release 0.1.0. */
+  readonly configMap?: z.infer<typeof configMapSchema> | undefined;
 }
 
 /** Every method throws ApiError. A change fails with `isConflict` if its object is no longer the one that was read. */
@@ -90,12 +95,16 @@ export class Workload {
     // A pod is created after its claim. So in this order, a claim that is missing has really been deleted.
     const pods = await list("pods", podSchema);
     const claims = await list("persistentvolumeclaims", claimSchema);
+    const configMap = await this.#readConfigMap(metadata.annotations["covey/bootstrap-config-map"]);
+    const formed = configMap?.data["formed"];
     return {
       name: this.#name,
       uid: metadata.uid,
       resourceVersion: metadata.resourceVersion,
       annotations: metadata.annotations,
       readyHosts: pods.flatMap((pod) => (phaseOf(pod).phase === "ready" ? (pod.status.podIP ?? []) : [])),
+      configMap,
+      hasFormed: formed === undefined ? undefined : formed === "true",
       replicas: spec.replicas,
       firstOrdinal: spec.ordinals?.start ?? 0,
       revision: status.observedGeneration === metadata.generation ? status.updateRevision : undefined,
@@ -123,6 +132,13 @@ export class Workload {
       metadata: { name: this.#name, namespace: this.#namespace, resourceVersion },
       spec: { replicas },
     });
+  }
+
+  /** Nodes get this as their setting `joinOnly` whenever their container starts. Does nothing without a ConfigMap. */
+  async recordFormed(hasFormed: boolean, { configMap }: WorkloadView): Promise<void> {
+    if (configMap === undefined) return;
+    const data = { ...configMap.data, formed: String(hasFormed) };
+    await this.#api.ask("PUT", `${this.#core}/configmaps/${configMap.metadata.name}`, { ...configMap, data });
   }
 
   /** Fails with status 429 if the PodDisruptionBudget does not allow it. */
@@ -159,6 +175,11 @@ export class Workload {
       firstTimestamp: now,
       lastTimestamp: now,
     });
+  }
+
+  async #readConfigMap(name: string | undefined): Promise<WorkloadView["configMap"]> {
+    if (name === undefined) return undefined;
+    return configMapSchema.parse(await this.#api.ask("GET", `${this.#core}/configmaps/${name}`));
   }
 }
 

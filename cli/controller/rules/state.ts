@@ -75,6 +75,8 @@ export interface Pods {
   readonly revision: string | undefined;
   /** Number of pods that have been ready for `minReadySeconds`. */
   readonly available: number;
+  /** Whether the cluster has ever formed, as last recorded (see `bootstrap.ts`). Undefined if that is not known. */
+  readonly hasFormed?: boolean | undefined;
   readonly pods: readonly Pod[];
   readonly claims: readonly Claim[];
 }
@@ -101,7 +103,7 @@ export interface Policy {
 }
 
 /**
- * The two facts that cannot be observed, and must survive a restart of the controller. Both name claims by uid, so they
+ * Two facts that cannot be observed, and must survive a restart of the controller. Both name claims by uid, so they
  * can never apply to a later pod with the same name.
  */
 export interface Notes {

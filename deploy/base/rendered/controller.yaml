@@ -9,6 +9,17 @@ metadata:
     app.kubernetes.io/instance: "covey"
     app.kubernetes.io/component: controller
 ---
+# The controller records here whether the cluster has formed. The chart sets no data, so that no upgrade resets it.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: covey-bootstrap
+  namespace: "covey"
+  labels:
+    app.kubernetes.io/name: covey
+    app.kubernetes.io/instance: "covey"
+    app.kubernetes.io/component: controller
+---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -23,6 +34,7 @@ rules:
   - { apiGroups: [apps], resources: [statefulsets/scale], resourceNames: [covey], verbs: [update] }
   - { apiGroups: [""], resources: [pods, persistentvolumeclaims], verbs: [list, delete] }
   - { apiGroups: [""], resources: [pods/eviction, events], verbs: [create] }
+  - { apiGroups: [""], resources: [configmaps], resourceNames: [covey-bootstrap], verbs: [get, update] }
   - { apiGroups: [coordination.k8s.io], resources: [leases], resourceNames: [covey-controller], verbs: [get, update] }
   # RBAC cannot restrict `create` by name.
   - { apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create] }
@@ -71,7 +83,7 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: controller
         # Every change of the StatefulSet starts a new pod, so `helm --wait` waits until the change is done.
-        checksum/stateful-set: "d624f55301f27179301be05b9db666df67190500240214559f06c3d5515df077"
+        checksum/stateful-set: "f27f0b57423cb2cb755338e8854a8eb7d78d8987cb1bf8a9cd60d0a954f5827a"
     spec:
       # Otherwise a Service called covey-http would set COVEY_HTTP_PORT.
       enableServiceLinks: false

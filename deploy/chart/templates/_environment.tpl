@@ -19,6 +19,9 @@ it is replaced. $(POD_NAMESPACE) lets kustomize move the rendered objects to ano
 # This many pods form a new cluster, and the others join it. So scaling from three pods upwards restarts none.
 - name: COVEY_EXPECT
   value: "{{ min .Values.pods 3 }}"
+# Once the cluster has formed, pods with empty volumes must not form another. Kubernetes reads this at each container start.
+- name: COVEY_JOIN_ONLY
+  valueFrom: { configMapKeyRef: { name: {{ $name }}-bootstrap, key: formed, optional: true } }
 - name: COVEY_SEEDS
   value: {{ $name }}-0.{{ $name }}:7946,{{ $name }}-1.{{ $name }}:7946,{{ $name }}-2.{{ $name }}:7946
 - name: COVEY_HOST

@@ -4,6 +4,7 @@
 - { apiGroups: [apps], resources: [statefulsets/scale], resourceNames: [{{ $name }}], verbs: [update] }
 - { apiGroups: [""], resources: [pods, persistentvolumeclaims], verbs: [list, delete] }
 - { apiGroups: [""], resources: [pods/eviction, events], verbs: [create] }
+- { apiGroups: [""], resources: [configmaps], resourceNames: [{{ $name }}-bootstrap], verbs: [get, update] }
 - { apiGroups: [coordination.k8s.io], resources: [leases], resourceNames: [{{ $name }}-controller], verbs: [get, update] }
 # RBAC cannot restrict `create` by name.
 - { apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create] }
@@ -13,6 +14,12 @@
 {{- $labels := include "covey.labels" (list . "controller") }}
 {{- $metadata := include "covey.metadata" (list . "controller" "-controller") }}
 {{- include "covey.account" (dict "metadata" $metadata "rules" (include "covey.controllerRules" .)) }}
+---
+# The controller records here whether the cluster has formed. The chart sets no data, so that no upgrade resets it.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  {{- include "covey.metadata" (list . "controller" "-bootstrap") | nindent 2 }}
 ---
 # Adds, removes, restarts and replaces the nodes' pods. It is ready when the cluster is as the StatefulSet describes it.
 apiVersion: apps/v1

@@ -8,6 +8,7 @@ metadata:
   annotations:
     covey/pods: "{{ .Values.pods }}"
     covey/expect: "{{ min .Values.pods 3 }}"
+    covey/bootstrap-config-map: {{ $name }}-bootstrap
     {{- with .Values.controller.replaceAfter }}
     {{- if eq (get ($.Values.settings | default dict) "replacePolicy") "manual" }}
     {{- fail "controller.replaceAfter needs settings.replacePolicy=automatic, or the new pod would wait for an operator." }}
@@ -24,7 +25,7 @@ metadata:
     {{- fail (printf "autoscaling.maxPods (%v) must be at least pods (%v)." .maxPods $.Values.pods) }}
     {{- end }}
     {{- if eq (int $.Values.pods) 1 }}
-    {{- fail "Autoscaling needs at least 2 pods. With pods=1, a first pod that loses its volume forms a new, empty cluster." }}
+    {{- fail "Autoscaling needs at least 2 pods. With pods=1, a first pod that has lost its volume can form a new, empty cluster after a reinstall." }}
     {{- end }}
     covey/max-pods: "{{ .maxPods }}"
     covey/target-cpu: "{{ .targetCpu }}"

@@ -98,6 +98,35 @@ describe("the Kubernetes controller, when it scales the number of pods,", () => 
   );
 });
 
+describe("a cluster that has formed on Kubernetes", () => {
+  it.each([
+    { before: 1, after: 1, lost: [0] },
+    { before: 3, after: 1, lost: [0] },
+    { before: 3, after: 2, lost: [0, 1] },
+    { before: 5, after: 5, lost: [0, 1, 2] },
+  ])(
+    "forms no second one if it began with $before pods, is set to $after, and loses the volumes $lost",
+    async ({ before, after, lost }) => {
+      const cluster = await ModelCluster.of(before, { "covey/expect": String(Math.min(before, 3)) });
+      cluster.setPods(after);
+      await cluster.run(HOUR_MS);
+      for (const ordinal of lost) cluster.loseVolume(ordinal);
+      await expect(cluster.run(HOUR_MS)).resolves.toBeUndefined();
+    },
+  );
+
+  // The controller of 0.1.0 records nothing, and keeps the Lease until the new one is ready.
+  it("lets a new controller become ready before it is recorded, as in an upgrade from 0.1.0", async () => {
+    const cluster = await ModelCluster.of(3);
+    Object.assign(cluster, { hasFormed: undefined, holdsLease: false });
+    await cluster.settle();
+    expect(cluster.hasFormed).toBeUndefined();
+    cluster.holdsLease = true;
+    await cluster.run(POLL_MS);
+    expect([cluster.hasFormed, cluster.steps]).toEqual([true, []]);
+  });
+});
+
 describe("a rolling restart by the Kubernetes controller", () => {
   it("waits while another node is down or catching up", async () => {
     const cluster = await ModelCluster.of(3);

@@ -57,6 +57,29 @@ it("the controller ignores volume claims of other applications, and does not tru
   expect((await workloadOf([], [], 1).read()).revision).toBeUndefined();
 });
 
+it("the controller records that the cluster has formed, and keeps the ConfigMap's labels and version", async () => {
+  const path = "/api/v1/namespaces/shop/configmaps/db-bootstrap";
+  const empty = { kind: "ConfigMap", metadata: metadata("db-bootstrap", { labels: { owner: "Helm" } }) };
+  const objects: Record<string, object> = { [path]: empty };
+  const annotations = { "covey/bootstrap-config-map": "db-bootstrap" };
+  objects["/apis/apps/v1/namespaces/shop/statefulsets/db"] = {
+    metadata: metadata("db", { annotations }),
+    spec: { replicas: 1, selector: {} },
+    status: {},
+  };
+  const ask = (_method: string, path: string, body?: object): Promise<object> => {
+    if (body !== undefined) objects[path] = body;
+    return Promise.resolve(objects[path] ?? { items: [] });
+  };
+  const workload = new Workload({ ask }, "shop", "db");
+  expect((await workload.read()).hasFormed).toBeUndefined();
+  for (const hasFormed of [false, true]) {
+    await workload.recordFormed(hasFormed, await workload.read());
+    expect((await workload.read()).hasFormed).toBe(hasFormed);
+  }
+  expect(objects[path]).toEqual({ ...empty, data: { formed: "true" } });
+});
+
 it("state saved in the controller's Lease passes to the next holder, and the former one cannot update it", async () => {
   const server = await KubernetesApi.start({ name: "db", namespace: "shop", replicas: 3 });
   onTestFinished(() => server.stop());

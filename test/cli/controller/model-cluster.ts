@@ -19,6 +19,8 @@ export const BAD_REVISIONS = ["bad image", "bad settings", "bad placement"];
 interface ModelPod {
   readonly uid: string;
   readonly revision: string;
+  /** The number of pods with which its node would form a cluster, or 0 if it only joins. */
+  readonly expect: number;
   /** When it has started or, if it is terminating, stopped. */
   untilMs: number;
   isTerminating: boolean;
@@ -47,6 +49,9 @@ export class ModelCluster {
   readonly random: SeededRandom;
   replicas = 1;
   revision = "1";
+  /** What the controller has recorded in its ConfigMap. */
+  hasFormed: boolean | undefined;
+  holdsLease = true;
   nowMs = 0;
   /** The load, measured in fully busy nodes. */
   work = 0;
@@ -83,6 +88,19 @@ export class ModelCluster {
 
   restartController(): void {
     this.#controller = this.#newController();
+  }
+
+  /** Changes the value `pods` as the chart does: below three, it is part of the pod template. */
+  setPods(pods: number): void {
+    const expect = String(Math.min(pods, 3));
+    Object.assign(this.annotations, { "covey/pods": String(pods), "covey/expect": expect });
+    this.revision = `expect ${expect}`;
+  }
+
+  /** Deletes a pod and its claim, so that it returns with an empty volume. */
+  loseVolume(ordinal: number): void {
+    this.pods.delete(ordinal);
+    this.claims.delete(ordinal);
   }
 
   killMachine(ordinal: number): void {
@@ -147,6 +165,7 @@ export class ModelCluster {
         this.pods.set(ordinal, {
           uid: this.#uid(),
           revision,
+          expect: this.hasFormed === true ? 0 : Number(this.annotations["covey/expect"] ?? 3),
           untilMs: Infinity,
           isTerminating: false,
           hasLeft: false,
@@ -166,7 +185,11 @@ export class ModelCluster {
       this.members.set(ordinal, { state: "joining", ...member });
     };
     // As with real nodes, a cluster forms only from exactly the expected number.
-    if (this.members.size === 0 && up.length === 3) up.forEach(join);
+    const empty = up.filter((ordinal) => !this.#isUp(ordinal));
+    if (empty.includes(0) && empty.every((ordinal) => this.pods.get(ordinal)!.expect === empty.length)) {
+      assert(this.members.size === 0, "formed a second cluster");
+      empty.forEach(join);
+    }
     if (this.members.size === 0 || this.#lacksMajority()) return;
     for (const [ordinal, member] of this.members) {
       if (member.untilMs > this.nowMs) continue;
@@ -233,7 +256,8 @@ export class ModelCluster {
 
   #view(): WorkloadView {
     const pods = Array.from(this.pods, ([ordinal, { uid, revision }]) => {
-      const phase = this.#phaseOf(ordinal)!;
+      const awaitsCluster = this.members.size === 0 && this.#isRunning(ordinal);
+      const phase = awaitsCluster ? "running" : this.#phaseOf(ordinal)!;
       const detail = phase === "unschedulable" ? "volume node affinity conflict" : "";
       return { name: `covey-${ordinal}`, uid, ordinal, revision, phase, detail };
     });
@@ -241,9 +265,9 @@ export class ModelCluster {
       return { name: `data-covey-${ordinal}`, uid, ordinal, isBound: true, isDeleting };
     });
     const available = pods.filter(({ phase }) => phase === "ready").length;
-    const { replicas, revision, annotations } = this;
+    const { replicas, revision, annotations, hasFormed } = this;
     const identity = { name: "covey", uid: "", resourceVersion: "", readyHosts: [], firstOrdinal: 0 };
-    return { ...identity, replicas, revision, annotations, available, pods, claims };
+    return { ...identity, replicas, revision, annotations, hasFormed, available, pods, claims };
   }
 
   #observe(): Observation | NoCluster {
@@ -302,6 +326,7 @@ export class ModelCluster {
         this.replicas = replicas;
         return did(`scale to ${replicas}`);
       },
+      recordFormed: (hasFormed) => Promise.resolve(void (this.hasFormed = hasFormed)),
       evict: restart,
       deletePod: (pod, { force }) => {
         if (!force) return restart(pod);
@@ -329,7 +354,7 @@ export class ModelCluster {
         get notes() {
           return notes();
         },
-        hold: () => Promise.resolve(true),
+        hold: () => Promise.resolve(this.holdsLease),
         update: (next) => {
           this.#notes = next;
           return Promise.resolve(true);

@@ -5,6 +5,8 @@ export interface Pod {
   readonly name: string;
   readonly namespace: string;
   readonly ip: string;
+  /** The data of the ConfigMaps in its namespace, by their names. */
+  readonly configMaps?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
 /** Returns a pod's environment. Throws if the manifests refer to something that they do not define. */
@@ -12,6 +14,13 @@ export function environmentOf(set: StatefulSet, pod: Pod): Record<string, string
   const labels = set.spec.template.metadata?.labels ?? {};
   const environment: Record<string, string> = {};
   for (const { name, value, valueFrom } of containerOf(set).env ?? []) {
+    const source = valueFrom?.configMapKeyRef;
+    if (source !== undefined) {
+      const text = pod.configMaps?.[source.name!]?.[source.key];
+      if (text !== undefined) environment[name] = text;
+      else if (source.optional !== true) throw new Error(`the ConfigMap ${source.name} lacks ${source.key}`);
+      continue;
+    }
     const path = valueFrom?.fieldRef?.fieldPath;
     environment[name] = path === undefined ? expanded(value ?? "", environment) : fieldOf(path, pod, labels);
   }

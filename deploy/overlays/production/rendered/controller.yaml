@@ -30,7 +30,7 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: controller
         # Every change of the StatefulSet starts a new pod, so `helm --wait` waits until the change is done.
-        checksum/stateful-set: "6b5fc8ccc189cd6f322ab6f1e14bb48bf2ea59fedd12607b24fa5ea24ea60087"
+        checksum/stateful-set: "0a71e69f726c692e031ca08d1acf3630da12b109f17d7161f7f7630c694221fc"
     spec:
       # Otherwise a Service called covey-http would set COVEY_HTTP_PORT.
       enableServiceLinks: false

@@ -12,6 +12,7 @@ metadata:
   annotations:
     covey/pods: "3"
     covey/expect: "3"
+    covey/bootstrap-config-map: covey-bootstrap
     covey/target-disk: "70"
 spec:
   # There is no `replicas`, and Kubernetes restarts no pod by itself: the controller does both when it is safe.
@@ -98,6 +99,9 @@ spec:
             # This many pods form a new cluster, and the others join it. So scaling from three pods upwards restarts none.
             - name: COVEY_EXPECT
               value: "3"
+            # Once the cluster has formed, pods with empty volumes must not form another. Kubernetes reads this at each container start.
+            - name: COVEY_JOIN_ONLY
+              valueFrom: { configMapKeyRef: { name: covey-bootstrap, key: formed, optional: true } }
             - name: COVEY_SEEDS
               value: covey-0.covey:7946,covey-1.covey:7946,covey-2.covey:7946
             - name: COVEY_HOST
