@@ -4,6 +4,7 @@
  * which may remove the obstacle.
  */
 import { wantedPods } from "./autoscaling.js";
+import { isNew, resizeNew, surplusClaims } from "./bootstrap.js";
 import { replaceStranded, replacingAfter } from "./replacement.js";
 import { repairBroken, restartOutdated } from "./restart.js";
 import { discardRetired, resize, restoreScaledAway, retiringAfter } from "./size.js";
@@ -25,7 +26,8 @@ export function decide(situation: Situation<Cluster | NoCluster>): Decision {
   const { set, cluster, policy } = situation;
   if (policy.isPaused) return wait("the annotation covey/paused is set");
   if (set.replicas === 0) return wait("the cluster is stopped; scale the StatefulSet to 1 to start it");
-  const urgent = restoreScaledAway(situation) ?? repairBroken(situation);
+  const scaling = isNew(situation) ? resizeNew(situation) : restoreScaledAway(situation);
+  const urgent = scaling ?? repairBroken(situation);
   if (urgent !== undefined) return urgent;
   if ("why" in cluster) {
     const pod = set.pods.find(({ phase }) => phase !== "ready");
@@ -52,6 +54,7 @@ export function decide(situation: Situation<Cluster | NoCluster>): Decision {
 /** Returns the notes to store before the decision is carried out. */
 export function notesAfter(situation: Situation<Cluster | NoCluster>, decision: Decision): Notes {
   const { cluster, notes } = situation;
+  if (isNew(situation)) return { ...notes, retiring: surplusClaims(situation) };
   if ("why" in cluster) return notes;
   const known = { ...situation, cluster };
   return { retiring: retiringAfter(known, decision), replacing: replacingAfter(known, decision) };

@@ -127,6 +127,40 @@ describe("a cluster that has formed on Kubernetes", () => {
   });
 });
 
+describe("a cluster that has not formed yet on Kubernetes", () => {
+  async function unformed(revision: string, seed = 1): Promise<ModelCluster> {
+    const cluster = new ModelCluster({ "covey/pods": "3" }, seed);
+    cluster.revision = revision;
+    await cluster.run(10 * MINUTE_MS);
+    return cluster;
+  }
+
+  it.each([1, 2])("forms with the new number if the pods are lowered from 3 to %i", async (pods) => {
+    for (const [seed, revision] of BAD_REVISIONS.entries()) {
+      const cluster = await unformed(revision, seed);
+      cluster.setPods(pods);
+      await cluster.settle();
+      await cluster.run(POLL_MS);
+      expect([cluster.members.size, cluster.claims.size]).toEqual([pods, pods]);
+    }
+  });
+
+  it("goes back to three pods if the StatefulSet is scaled up by hand", async () => {
+    const cluster = await unformed("bad settings");
+    cluster.replicas = 5;
+    await cluster.run(HOUR_MS);
+    expect(cluster.replicas).toBe(3);
+  });
+
+  it("is not confused with one that was installed again over its old volumes", async () => {
+    const cluster = await ModelCluster.of(5);
+    cluster.pods.clear();
+    Object.assign(cluster, { hasFormed: undefined, replicas: 1, revision: "bad image" });
+    await cluster.run(HOUR_MS);
+    expect(cluster.steps).toEqual(["scale to 5"]);
+  });
+});
+
 describe("a rolling restart by the Kubernetes controller", () => {
   it("waits while another node is down or catching up", async () => {
     const cluster = await ModelCluster.of(3);
