@@ -6,10 +6,11 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { S3_ENVIRONMENT } from "../../support/s3-server.js";
-import { acknowledged, Application, summary, TABLE } from "./application.js";
+import { acknowledged, Application, TABLE } from "./application.js";
 import { isReady, LONG_STEP, machines, Namespace, WAIT_S, power, run, setting, until } from "./cluster.js";
 import { startObjectStore } from "./object-store.js";
-import { image, Release } from "./release.js";
+import { image, Release, SMALL } from "./release.js";
+import { Report, type StepOptions } from "./report.js";
 
 const BUCKET = "covey-backups";
 const NODES_PER_POD = Number(process.env["TEST_CORES"] ?? 1);
@@ -20,10 +21,7 @@ const database = new Namespace("database");
 const shop = new Namespace("shop");
 const release = new Release(database, "orders-covey");
 const application = new Application(shop);
-const report: string[] = [];
-const reported = new Set<string>();
-/** The planned steps in which a request failed. */
-const disrupted: string[] = [];
+const report = new Report(application, release.host);
 /** The machine of the writers and the object store, which is never killed. */
 let safeMachine: string;
 let values: object;
@@ -42,19 +40,19 @@ beforeAll(async () => {
       metadata: { name: "s3" },
       stringData: S3_ENVIRONMENT,
     });
-    const settings = { partitions: 16, memorySizeMax: "320MiB", ballastSize: 0 };
+    const settings = { ...SMALL, partitions: 16 };
     values = { ...common, settings, backups: { bucket: BUCKET, s3: { endpoint, existingSecret: "s3" } } };
     await release.helm("install", { ...values, settings: { ...settings, cores: NODES_PER_POD } });
     await release.covey("table", "create", TABLE, "--key", "id:S");
-    await application.start(safeMachine, { host: release.host, ...(await admit()) });
+    await application.start(safeMachine, await release.admit());
   });
 }, LONG_STEP.timeout);
 
 afterAll(async () => {
-  if (report.length === 0) return;
-  console.log(report.join("\n"));
+  if (report.lines.length === 0) return;
+  console.log(report.lines.join("\n"));
   await Promise.all([shop.remove(), database.remove()]);
-  expect(disrupted, "steps in which requests failed, although none should").toEqual([]);
+  expect(report.disrupted, "steps in which requests failed, although none should").toEqual([]);
 }, LONG_STEP.timeout);
 
 step("grows from 3 to 5 pods and shrinks to 3, by changing one value", async () => {
@@ -88,7 +86,7 @@ step("restarts one pod at a time in an upgrade, and none while another is down",
       (await database.kubectl("get", "statefulset", release.name, "-o", "json")).includes("test/upgraded"),
     );
     await delay(WATCH_MS);
-    report.push(`  the controller says: ${await release.status()}`);
+    report.lines.push(`  the controller says: ${await release.status()}`);
     expect((await release.pods()).filter(isReady).map(({ metadata }) => metadata.uid)).toEqual(
       before.slice(1),
     );
@@ -114,7 +112,7 @@ step("replaces the pod of a dead machine", { mayFail: true }, async () => {
   const [controller] = await release.pods("controller");
   const victim = victims.find(({ spec }) => spec.nodeName === controller!.spec.nodeName) ?? victims[0]!;
   const machine = victim.spec.nodeName!;
-  report.push(
+  report.lines.push(
     `  ${machine} dies with ${victim.metadata.name}; the controller is on ${controller!.spec.nodeName}`,
   );
   await power("TEST_KILL_MACHINE", machine);
@@ -145,7 +143,7 @@ step("makes a backup, and restores it into a second release", async () => {
   await copy.covey("restore", "--yes");
   // This also needs the application's restored access key.
   expect(await application.missing(copy.host, written)).toEqual([]);
-  report.push(`  the second release has all ${written.length} writes from before the backup`);
+  report.lines.push(`  the second release has all ${written.length} writes from before the backup`);
   // Any upgrade waits for a new controller, which must be let in beside the restored users.
   await copy.helm("upgrade", { controller: { replaceAfter: "1h" } });
   await copy.expectPods(3);
@@ -178,66 +176,21 @@ step("stops all pods, and starts them again with new addresses", { mayFail: true
   await until("all pods are back", async () => (await release.pods()).filter(isReady).length === 3);
 });
 
-interface StepOptions {
-  /** Whether requests may fail. In planned changes, the clients' retries must hide every error. */
-  readonly mayFail?: boolean;
-}
-
 function step(name: string, ...rest: [() => Promise<void>] | [StepOptions, () => Promise<void>]): void {
   const [options, act] = rest.length === 1 ? [{}, rest[0]] : rest;
   it(name, LONG_STEP, () => record(name, act, options));
 }
 
 /** Runs a step, checks the cluster and its data afterwards, and adds the step's requests to the report. */
-async function record(
-  name: string,
-  act: () => Promise<void>,
-  { mayFail = false }: StepOptions = {},
-): Promise<void> {
-  const startedMs = performance.now();
-  const first = report.push(name) - 1;
-  try {
+async function record(name: string, act: () => Promise<void>, options?: StepOptions): Promise<void> {
+  const actAndCheck = async (): Promise<void> => {
     await act();
     await release.expectPods(3, NODES_PER_POD);
-    const all = await application.outcomes();
-    const added = all.filter(({ id }) => !reported.has(id));
-    for (const { id } of added) reported.add(id);
-    report.push(...summary(added));
-    expect(await application.missing(release.host, acknowledged(all))).toEqual([]);
-    report.push(`  all ${acknowledged(all).length} acknowledged writes were read back`);
-    if (!mayFail && acknowledged(added).length < added.length) disrupted.push(name);
+  };
+  try {
+    await report.step(name, actAndCheck, options);
   } catch (error) {
     console.error(await database.describe(), await shop.describe());
     throw error;
-  } finally {
-    report[first] += ` (${((performance.now() - startedMs) / 1_000).toFixed()} s)`;
   }
-}
-
-/** Creates the application's user. Returns its access key and the certificate to trust. */
-async function admit(): Promise<{ ca: string; key: Record<string, string> }> {
-  const Statement = [
-    { Effect: "Allow", Action: "dynamodb:*", Resource: `arn:aws:dynamodb:*:*:table/${TABLE}` },
-  ];
-  await release.covey("user", "create", "shop");
-  await run(
-    "kubectl",
-    [
-      "-n",
-      database.name,
-      "exec",
-      "-i",
-      `${release.name}-0`,
-      "--",
-      "sh",
-      "-c",
-      "cat > /tmp/policy && covey user put-policy shop tables /tmp/policy",
-    ],
-    JSON.stringify({ Version: "2012-10-17", Statement }),
-  );
-  const exports = (await release.covey("user", "create-key", "shop")).matchAll(/^export (\w+)=(.+)$/gm);
-  return {
-    ca: await database.kubectl("get", "configmap", `${release.name}-ca`, "-o", "jsonpath={.data.ca\\.pem}"),
-    key: Object.fromEntries([...exports].map(([, name, value]) => [name!, value!])),
-  };
 }

@@ -1,7 +1,11 @@
 /** One installation of Covey, as an operator sees it through helm and kubectl. */
 import { expect } from "vitest";
 import { isAtRest, type TopologyView } from "../../end-to-end/support/topology-admin.js";
+import { TABLE, type Access } from "./application.js";
 import { isReady, WAIT_S, run, setting, type Namespace, type Pod } from "./cluster.js";
+
+/** Settings that let several pods share a small machine. */
+export const SMALL = { partitions: 8, memorySizeMax: "320MiB", ballastSize: 0 };
 
 /** Returns the parts of TEST_IMAGE. */
 export function image(): { repository: string; tag: string } {
@@ -34,6 +38,27 @@ export class Release {
   /** Runs a `covey` command in the first pod. */
   covey(...args: string[]): Promise<string> {
     return this.namespace.kubectl("exec", `${this.name}-0`, "-c", "covey", "--", "covey", ...args);
+  }
+
+  /** Creates the application's user. Returns what the application needs to connect. */
+  async admit(): Promise<Access> {
+    const { namespace, name, host } = this;
+    const Statement = [
+      { Effect: "Allow", Action: "dynamodb:*", Resource: `arn:aws:dynamodb:*:*:table/${TABLE}` },
+    ];
+    await this.covey("user", "create", "shop");
+    const script = "cat > /tmp/policy && covey user put-policy shop tables /tmp/policy";
+    await run(
+      "kubectl",
+      ["-n", namespace.name, "exec", "-i", `${name}-0`, "--", "sh", "-c", script],
+      JSON.stringify({ Version: "2012-10-17", Statement }),
+    );
+    const exports = (await this.covey("user", "create-key", "shop")).matchAll(/^export (\w+)=(.+)$/gm);
+    return {
+      host,
+      ca: await namespace.kubectl("get", "configmap", `${name}-ca`, "-o", "jsonpath={.data.ca\\.pem}"),
+      key: Object.fromEntries([...exports].map(([, variable, value]) => [variable!, value!])),
+    };
   }
 
   pods(component: "node" | "controller" = "node"): Promise<Pod[]> {
