@@ -72,22 +72,25 @@ jobs:
 
   kubernetes:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 120
     env:
       TEST_IMAGE: covey:test
+      TEST_OLD_IMAGE: covey:old
       TEST_KILL_MACHINE: docker kill
       TEST_START_MACHINE: docker start
       TEST_SKIPS: fail
     steps:
       - uses: actions/checkout@v6
-        with: { persist-credentials: false }
+        # The chart and the image of release 0.1.0 come from the history.
+        with: { persist-credentials: false, fetch-depth: 0 }
       - uses: ./.github/actions/setup
       - run: sudo env "PATH=$PATH" .ci/install
       - run: |
           export KUBECONFIG=$RUNNER_TEMP/kubeconfig
           kind create cluster --config test/long/kubernetes/kind.yaml
           docker build -f deploy/Dockerfile -t "$TEST_IMAGE" .
-          kind load docker-image "$TEST_IMAGE"
+          git archive 876ecb98 | docker build -f deploy/Dockerfile -t "$TEST_OLD_IMAGE" -
+          kind load docker-image "$TEST_IMAGE" "$TEST_OLD_IMAGE"
           npm run test:long kubernetes
 
   # The long test `release` is for machines without Docker. This one has it, and so runs the command itself.

@@ -17,7 +17,7 @@ const LOG_LINES = 40;
 
 export interface Pod {
   readonly metadata: { readonly name: string; readonly uid: string; readonly deletionTimestamp?: string };
-  readonly spec: { readonly nodeName?: string };
+  readonly spec: { readonly nodeName?: string; readonly containers: readonly { readonly image: string }[] };
   readonly status: {
     readonly conditions?: readonly { readonly type: string; readonly status: string }[];
     readonly containerStatuses?: readonly { readonly name: string; readonly restartCount: number }[];
@@ -137,10 +137,16 @@ export function useNamespace(purpose: string): Namespace {
   return namespace;
 }
 
+/** Returns an empty folder, which is deleted when the current test ends. */
+export function useFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), "covey-kubernetes-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
 /** Returns a folder with a copy of `deploy`, which is deleted when the current test ends. */
 export function copyOfDeploy(): string {
-  const folder = mkdtempSync(join(tmpdir(), "covey-deploy-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = useFolder();
   cpSync(join(REPOSITORY, "deploy"), join(folder, "deploy"), { recursive: true });
   return folder;
 }

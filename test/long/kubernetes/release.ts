@@ -1,17 +1,18 @@
 /** One installation of Covey, as an operator sees it through helm and kubectl. */
 import { expect } from "vitest";
-import { isAtRest, type TopologyView } from "../../end-to-end/support/topology-admin.js";
+import type { RouteOutput } from "../../../node/admin/api/routes.js";
+import { isAtRest } from "../../end-to-end/support/topology-admin.js";
 import { TABLE, type Access } from "./application.js";
 import { isReady, WAIT_S, run, setting, type Namespace, type Pod } from "./cluster.js";
 
 /** Settings that let several pods share a small machine. */
 export const SMALL = { partitions: 8, memorySizeMax: "320MiB", ballastSize: 0 };
 
-/** Returns the parts of TEST_IMAGE. */
-export function image(): { repository: string; tag: string } {
-  const [, repository, tag] = /^(.+):([^:/]+)$/.exec(setting("TEST_IMAGE")) ?? [];
+/** Returns the parts of the image that this variable names. */
+export function image(variable = "TEST_IMAGE"): { repository: string; tag: string } {
+  const [, repository, tag] = /^(.+):([^:/]+)$/.exec(setting(variable)) ?? [];
   if (repository === undefined || tag === undefined)
-    throw new Error("TEST_IMAGE must have the form name:tag");
+    throw new Error(`${variable} must have the form name:tag`);
   return { repository, tag };
 }
 
@@ -29,8 +30,8 @@ export class Release {
   }
 
   /** Installs the release, or changes these of its values. Resolves when helm has seen it ready. */
-  async helm(command: "install" | "upgrade", values: object): Promise<void> {
-    const args = [command, this.name, "deploy/chart", "--namespace", this.namespace.name, "--values", "-"];
+  async helm(command: "install" | "upgrade", values: object, { chart = "deploy/chart" } = {}): Promise<void> {
+    const args = [command, this.name, chart, "--namespace", this.namespace.name, "--values", "-"];
     const reuse = command === "upgrade" ? ["--reset-then-reuse-values"] : [];
     await run("helm", [...args, ...reuse, "--wait", `--timeout=${WAIT_S}s`], JSON.stringify(values));
   }
@@ -78,8 +79,8 @@ export class Release {
     return this.namespace.kubectl("get", "lease", `${this.name}-controller`, "-o", field);
   }
 
-  async topology(): Promise<TopologyView> {
-    return JSON.parse(await this.covey("admin", "/topology")) as TopologyView;
+  async topology(): Promise<RouteOutput<"topology">> {
+    return JSON.parse(await this.covey("admin", "/topology")) as RouteOutput<"topology">;
   }
 
   /** Checks that exactly this many pods are ready and own the data, and that no container has crashed. */
