@@ -21,6 +21,8 @@ const INTERVAL_MS = 100;
 
 const [mode, host] = process.argv.slice(2);
 const tableName = process.env["TABLE"]!;
+/** Keeps apart the items of applications that write to one global table. */
+const idSuffix = process.env["ID_SUFFIX"]!;
 const ca = readFileSync(process.env["CA_FILE"]!, "utf8");
 const credentials = {
   accessKeyId: process.env["AWS_ACCESS_KEY_ID"]!,
@@ -47,7 +49,7 @@ function sdk(): DynamoDBClient {
 function keepWriting(put: (id: string) => Promise<unknown>): void {
   let count = 0;
   setInterval(() => {
-    const id = `${mode}-${count++}`;
+    const id = `${mode}-${count++}-${idSuffix}`;
     const startedMs = performance.now();
     const print = (result: Pick<Outcome, "error">): void =>
       console.log(JSON.stringify({ id, ms: Math.round(performance.now() - startedMs), ...result }));

@@ -34,7 +34,13 @@ export class Application {
       data: { "ca.pem": ca },
       binaryData: { "program.gz": (await compressedProgram()).toString("base64") },
     };
-    const environment = { ...key, TABLE, CA_FILE: "/files/ca.pem", NODE_NO_WARNINGS: "1" };
+    const environment = {
+      ...key,
+      TABLE,
+      ID_SUFFIX: this.#namespace.name,
+      CA_FILE: "/files/ca.pem",
+      NODE_NO_WARNINGS: "1",
+    };
     const pods = WRITERS.map((name) => ({
       apiVersion: "v1",
       kind: "Pod",
