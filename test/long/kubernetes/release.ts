@@ -29,11 +29,19 @@ export class Release {
     this.host = `${name}-client.${namespace.name}`;
   }
 
-  /** Installs the release, or changes these of its values. Resolves when helm has seen it ready. */
-  async helm(command: "install" | "upgrade", values: object, { chart = "deploy/chart" } = {}): Promise<void> {
+  /** Installs the release, or changes these of its values. By default, resolves when helm has seen it ready. */
+  async helm(
+    command: "install" | "upgrade",
+    values: object,
+    { chart = "deploy/chart", waits = true } = {},
+  ): Promise<void> {
     const args = [command, this.name, chart, "--namespace", this.namespace.name, "--values", "-"];
     const reuse = command === "upgrade" ? ["--reset-then-reuse-values"] : [];
-    await run("helm", [...args, ...reuse, "--wait", `--timeout=${WAIT_S}s`], JSON.stringify(values));
+    await run(
+      "helm",
+      [...args, ...reuse, ...(waits ? ["--wait"] : []), `--timeout=${WAIT_S}s`],
+      JSON.stringify(values),
+    );
   }
 
   /** Runs a `covey` command in the first pod. */
