@@ -43,8 +43,8 @@ const RESULTS = ["loaded", "paused", "refused"] as const;
  * Whether an item is too large to share a log entry with its rows in `indexCount` indexes. A load then leaves out its
  * new global index rows, and the sender adds them with backfill commands (X9).
  */
-export function needsBackfill({ json }: Pick<PutCommand, "json">, indexCount: number): boolean {
-  return json.length * (1 + indexCount) > WRITE_BYTES_MAX / 2;
+export function needsBackfill(jsonBytes: number, indexCount: number): boolean {
+  return jsonBytes * (1 + indexCount) > WRITE_BYTES_MAX / 2;
 }
 
 /** `lookup` is the key of an encrypted table; see item-command.ts. */

@@ -5,6 +5,7 @@ import { comparePositions } from "../../core/position.js";
 import { reached } from "../../core/reached.js";
 import {
   TOO_EARLY,
+  type Effect,
   type Evaluation,
   type WriteCommand,
   type WriteContext,
@@ -21,9 +22,10 @@ import {
   type MergedRow,
 } from "../commands/global-commands.js";
 import { needsBackfill } from "../commands/load-command.js";
+import { WRITE_BYTES_MAX } from "../commands/size-limits.js";
 import { addressOfQueueKey, cursorKey, versionKey } from "../records/derived-key.js";
 import { statisticsKey } from "../records/record-key.js";
-import { jsonOfStored } from "../records/stored-item.js";
+import { expandedLengthOf, jsonOfStored } from "../records/stored-item.js";
 import { readDerivedList } from "../records/table-statistics-record.js";
 import { compareVersions, decodeCursor, decodeVersionRow, encodeCursor } from "../records/version-record.js";
 import { openItem, unlessUnreadable } from "../sealing/sealed-item.js";
@@ -150,7 +152,7 @@ function merge({ rows, source }: MergeCommand, entry: Entry): GlobalResult | und
     );
     if (applied === "tooEarly") return undefined;
     const effects = needsIndexBackfill(row, inputs.table)
-      ? applied.effects.filter((effect) => !isNewIndexRow(effect))
+      ? withoutLargeIndexRows(applied.effects, inputs.table)
       : applied.effects;
     bytes += bytesOfEffects(effects);
     // Like a load, a merge leaves half of the outbox to clients (X8).
@@ -163,9 +165,19 @@ function merge({ rows, source }: MergeCommand, entry: Entry): GlobalResult | und
   return { conflicts, skipped };
 }
 
-/** Whether a merge leaves out the item's new global index rows, as a load does. The coordinator then backfills them. */
+/** Whether a merge may leave out some of the item's new global index rows. The coordinator then backfills them. */
 export function needsIndexBackfill({ stored }: MergedRow, table: TableDefinition): boolean {
-  return stored !== undefined && needsBackfill({ json: jsonOfStored(stored) }, indexCountOf(table));
+  return stored !== undefined && needsBackfill(jsonOfStored(stored).length, indexCountOf(table));
+}
+
+/**
+ * Keeps the small rows if they fit. The backfill can fail, and the sender then retries with the item's latest state. That either
+ * changes a large row, or is large enough for another backfill. But it can be small, and leave a small row unchanged (G4).
+ */
+function withoutLargeIndexRows(effects: readonly Effect[], table: TableDefinition): readonly Effect[] {
+  const isLarge = ({ value }: Effect): boolean => needsBackfill(expandedLengthOf(value), indexCountOf(table));
+  const kept = effects.filter((effect) => !(isNewIndexRow(effect) && isLarge(effect)));
+  return bytesOfEffects(kept) <= WRITE_BYTES_MAX ? kept : kept.filter((effect) => !isNewIndexRow(effect));
 }
 
 function inputsOf(

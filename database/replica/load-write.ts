@@ -90,7 +90,7 @@ function effectsOf(
   if (evaluation.kind === "tooEarly") return undefined;
   if (evaluation.kind === "result") return [];
   const { effects } = evaluation;
-  return needsBackfill(put, indexCountOf(table))
+  return needsBackfill(put.json.length, indexCountOf(table))
     ? effects.filter((effect) => !isNewIndexRow(effect))
     : effects;
 }

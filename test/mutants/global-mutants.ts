@@ -179,6 +179,11 @@ export const GLOBAL_MUTANTS: readonly Mutant[] = [
     "a link needs no cluster version",
     patch("database/global/links.ts", "clusterVersion() < CLUSTER_VERSION_0_2", "false"),
   ),
+  mutant(
+    "G4",
+    "a merge leaves small index rows to the backfill",
+    patch("database/replica/global-write.ts", " && isLarge(effect)"),
+  ),
   mutant("G21", "a sync outlives its link", patch(SYNC, "regions.links.checkCaller(request);")),
   mutant("G22", "a region may send any time", patch(SYNC, "timeMicros > CLOCK_MICROS_MAX &&", "false &&")),
   mutant("G22", "the highest time does not rise", patch(SYNC, "microsOf(regions.nowMs())", "0")),

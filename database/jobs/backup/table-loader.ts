@@ -115,7 +115,7 @@ export class TableLoader {
         continue;
       }
       for (const put of puts.slice(0, result.count))
-        if (needsBackfill(put, indexCount))
+        if (needsBackfill(put.json.length, indexCount))
           await backfillItem(partitions, partition, { table: this.#table, key: put.key }, () =>
             this.#attempt.pause(PAUSE_MS),
           );

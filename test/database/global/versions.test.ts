@@ -1,5 +1,7 @@
 /** Which write wins, and what follows a merge. */
 import { expect, it, vi } from "vitest";
+import { CoveyError } from "../../../core/errors.js";
+import { decodeCommand } from "../../../database/commands/write-command.js";
 import { decodeQueuePage } from "../../../database/commands/queue-request.js";
 import { compareVersions } from "../../../database/records/version-record.js";
 import { readQueue } from "../../../database/replica/queue-read.js";
@@ -167,23 +169,54 @@ it("passes a write on to a region that its origin cannot reach, but not back (G8
   );
 });
 
-it("copies the largest items with their index rows, and leaves out of an index those that do not fit it (G17)", async () => {
-  const orders = await Orders.in("a");
-  await orders.put("a", "unfit", "x", { color: { N: "1" } });
-  await orders.put("a", "large", "\u0001".repeat(400_000), { color: { S: "red" } });
+/** Its JSON is too large for one log entry with five index rows of the same size. */
+const LARGE = "\u0001".repeat(400_000);
+
+/** Adds index1, which has whole items, and index2 to index5, which have only keys. */
+async function addColorIndexes(orders: Orders): Promise<void> {
   for (const i of "12345") {
-    const GlobalSecondaryIndexUpdates = [{ Create: globalIndex(`index${i} color:S - KEYS_ONLY`).index }];
     await orders.run("a", "UpdateTable", {
-      GlobalSecondaryIndexUpdates,
+      GlobalSecondaryIndexUpdates: [
+        { Create: globalIndex(`index${i} color:S - ${i === "1" ? "ALL" : "KEYS_ONLY"}`).index },
+      ],
       AttributeDefinitions: [{ AttributeName: "color", AttributeType: "S" }],
     });
     await orders.pass(2_000);
   }
+}
+
+it("copies the largest items with their index rows, and leaves out of an index those that do not fit it (G17)", async () => {
+  const orders = await Orders.in("a");
+  await orders.put("a", "unfit", "x", { color: { N: "1" } });
+  await orders.put("a", "large", LARGE, { color: { S: "red" } });
+  await addColorIndexes(orders);
   await orders.regions.addReplica(ORDERS, "a", "b");
   expect(await orders.values("b", "unfit")).toBe("x");
+  expect((await orders.run("b", "Scan", { IndexName: "index1" })).Count).toBe(1);
   expect((await orders.run("b", "Scan", { IndexName: "index5" })).Items).toEqual([
     { pk: { S: "large" }, color: { S: "red" } },
   ]);
+});
+
+it("indexes a large item that shrinks before its index rows could be backfilled (G4)", async () => {
+  const orders = await Orders.in("a");
+  await addColorIndexes(orders);
+  await orders.regions.addReplica(ORDERS, "a", "b");
+  const { partitions } = orders.regions.node("b");
+  const write = partitions.write.bind(partitions);
+  partitions.write = async (partition, bytes, options) => {
+    if (decodeCommand(bytes).kind !== "backfill") return await write(partition, bytes, options);
+    orders.cut(/MergeItems/);
+    throw new CoveyError("ServiceUnavailable", "the node has died");
+  };
+  await orders.put("a", "k", LARGE, { color: { S: "red" } });
+  await orders.pass(1_000);
+  expect(await orders.values("b", "k")).toHaveLength(LARGE.length);
+  await orders.put("a", "k", "small", { color: { S: "red" } });
+  orders.cut();
+  await orders.pass();
+  for (const IndexName of ["index1", "index5"])
+    expect((await orders.run("b", "Scan", { IndexName })).Count).toBe(1);
 });
 
 it("leaves the rows of a split's other half out of a page, but moves past them (G16)", async () => {
