@@ -1,5 +1,6 @@
 /** Links two clusters, or replaces their links' keys, URLs and authorities while they are in use (G18). */
 import { wildcardMatcher } from "../../access/policies/wildcard.js";
+import { AUTHORITIES_LENGTH_MAX } from "../../node/admin/api/global-routes.js";
 import { AdminClient } from "../admin/admin-client.js";
 import { CommandError } from "../command-context.js";
 import { Connection } from "../connection.js";
@@ -116,11 +117,13 @@ async function addressOf({ options: { endpoint, url, urlCa, serverName }, connec
   const trusting =
     urlCa === undefined ? connection : Connection.of(urlCa === "system" ? {} : { caFile: urlCa }, {});
   const trust = await trusting.settings();
-  return {
-    urls: url ? [...url] : [await connection.originOf(endpoint).catch(unreachable)],
-    authorities: trust.ca,
-    serverName: serverName ?? trust.serverName,
-  };
+  const urls = url ? [...url] : [await connection.originOf(endpoint).catch(unreachable)];
+  const authorities = urls.some((one) => /^https:/i.test(one)) ? trust.ca : undefined;
+  if ((authorities?.length ?? 0) > AUTHORITIES_LENGTH_MAX)
+    throw new CommandError(
+      `a link cannot store all the authorities that are trusted for ${endpoint}: give --url-ca or --peer-url-ca a smaller file, or "system"`,
+    );
+  return { urls, authorities, serverName: serverName ?? trust.serverName };
 }
 
 function explained<T>(from: Cluster, to: Cluster, call: Promise<T>): Promise<T> {

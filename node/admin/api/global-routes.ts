@@ -7,6 +7,8 @@ import { COMMIT_TIMEOUT_MS, openEnum, type AdminRoute } from "./route.js";
 export const WATERMARK_AGE_MS_MAX = 300_000;
 export const REGION_CLOCK_OFFSET_MS_MAX = 1_000;
 
+export const AUTHORITIES_LENGTH_MAX = 32_768;
+
 const region = z.string().regex(REGION_PATTERN);
 const table = z.string().max(255);
 const state = openEnum(["CREATING", "ACTIVE", "DELETING"]);
@@ -95,7 +97,7 @@ export const GLOBAL_ROUTES = {
         .describe("DynamoDB endpoints. They must use HTTPS, except on loopback."),
       authorities: z
         .string()
-        .max(32_768)
+        .max(AUTHORITIES_LENGTH_MAX)
         .optional()
         .describe("The certificates to trust, as PEM. Default: the system's."),
       serverName: z

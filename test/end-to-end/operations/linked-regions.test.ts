@@ -92,6 +92,8 @@ it("a wrong URL, authority, secret or list of tables leaves the link as it was",
   const { links, admin } = await us.open();
   expect(await refusalOf(`${linkCommand()} --peer-url https://127.0.0.1:1`)).toContain("cannot connect");
   expect(await refusalOf(`${linkCommand()} --peer-url-ca data/ca.pem`)).toContain("certificate");
+  await shell.ok("for i in $(seq 200); do cat data/ca.pem; done > bundle.pem");
+  expect(await refusalOf(`${linkCommand()} --url-ca bundle.pem`)).toContain("a smaller file");
   expect(await refusalOf(linkCommand().replace("/region-eu-west-1", ""))).toContain("the other cluster: ");
   expect(await refusalOf(linkCommand("c*,sessions"))).toContain("add leaderboard");
   expect((await us.open()).links).toEqual(links);
