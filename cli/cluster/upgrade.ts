@@ -41,6 +41,9 @@ export async function finishUpgrade(
   print(
     `This raises the cluster version from ${clusterVersion} to ${target}. After that, there is no way back to an older release.\n`,
   );
+  print(
+    "An older release may not be able to restore this cluster from its backups either, unless you copy the backup bucket first.\n",
+  );
   if (options.yes !== true && !(await confirm("Finish the upgrade?"))) throw new CommandError("not finished");
   await cluster.ask((node) => node.call("finishUpgrade", { version: target }));
   print(`The cluster is at version ${target}.\n`);

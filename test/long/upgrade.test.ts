@@ -3,6 +3,7 @@
  * Method: three secured nodes of the real 0.1.0, with indexes, a stream, a sink, PITR and a user, follow docs/upgrades.md under load.
  * The `CoveyClient` of 0.1.0 and an AWS SDK run throughout with their default retries, and must never see an error.
  */
+import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { DynamoDB } from "@aws-sdk/client-dynamodb";
@@ -101,6 +102,7 @@ it(
       ledger.checkRestore(upgraded).then(say),
     );
     await install(MAIN, "upgraded again");
+    const [copiedSecond, copy] = [await untilRestorable(db, LEDGER), copyStore()];
     await step("the upgrade is finished", () => covey("upgrade finish --yes"));
     expect(await covey("upgrade status")).toContain(`All nodes run Covey ${VERSION}, at cluster version 2`);
     await step("the partitions split", async () =>
@@ -137,8 +139,47 @@ it(
     say(await eventually(() => load.checkWebhook(sink.receiver.bodies)));
     say(await documents.check());
     for (const second of [mixed, last]) say(await ledger.checkRestore(second));
+
+    say("a new cluster of 0.1.0 restores the copy of the backups");
+    await Promise.all([nodes.stopAll(), others.stopAll()]);
+    say(await ledger.checkPoint(LEDGER, copiedSecond, await restoreOld(copy, copiedSecond)));
   },
 );
+
+function copyStore(): string {
+  const copy = join(scratch.path, "buckets");
+  const resume = cluster().nodes.freeze([...programs.keys()]);
+  cpSync(cluster().store, copy, { recursive: true });
+  resume();
+  return copy;
+}
+
+/** Takes the last way back in docs/upgrades.md, and resolves to a client of the new cluster. */
+async function restoreOld(store: string, second: number): Promise<DynamoDB> {
+  const nodes = await LocalNodes.prepare({
+    count: 1,
+    program: () => old,
+    environment: { COVEY_OBJECT_STORE: store },
+  });
+  const db = balancedClient(nodes.http);
+  onTestFinished(() => (db.destroy(), nodes.remove()));
+  cpSync(cluster().nodes.secretFile, nodes.secretFile);
+  await nodes.startAll();
+  const time = new Date(second * 1_000).toISOString();
+  say(
+    await Program.run(old, [
+      "restore",
+      "--yes",
+      "--time",
+      time,
+      "--admin",
+      nodes.admin[0]!,
+      "--cluster-secret-file",
+      nodes.secretFile,
+    ]),
+  );
+  return db;
+}
 
 /** Creates a user who may use only the table of messages. */
 async function createUser(): Promise<Access["credentials"]> {

@@ -93,18 +93,15 @@ export class Ledger {
   }
 
   /** Checks that table `restored` matches the source table at Unix time `second`, and deletes it. Resolves to a summary. */
-  async checkPoint(restored: string, second: number): Promise<string> {
+  async checkPoint(restored: string, second: number, db = this.#db): Promise<string> {
     const counts = await forEachBounded(CLIENTS, 1, async (client) => {
       const read = { TableName: restored, Key: keyOf(`count-${client}`), ConsistentRead: true };
-      return Number((await this.#db.getItem(read)).Item?.["n"]?.N ?? 0);
+      return Number((await db.getItem(read)).Item?.["n"]?.N ?? 0);
     });
     const receipts = counts.flatMap((count, client) => range(count).map((turn) => receiptOf(client, turn)));
     expectPoint(new Set(receipts), this.#times, aroundSecond(second));
-    expect(
-      await this.#differences(this.#db, this.#stateAfter(counts), restored),
-      "the restored table",
-    ).toEqual([]);
-    await this.#db.deleteTable({ TableName: restored });
+    expect(await this.#differences(db, this.#stateAfter(counts), restored), "the restored table").toEqual([]);
+    await db.deleteTable({ TableName: restored });
     return `the restored table is as the first ${counts.join(" + ")} transactions left it`;
   }
 
