@@ -1,7 +1,7 @@
 /** Opens and closes a node's replicas as configurations change, and manages the data left by closed replicas. */
 import { Semaphore } from "../core/async/semaphore.js";
 import { type NodeId, type PartitionId, SYSTEM_PARTITION, type Epoch } from "../core/ids.js";
-import { firstDepthOf, parentOf } from "../core/partition-map.js";
+import { childOf, firstDepthOf, parentOf } from "../core/partition-map.js";
 import { reached } from "../core/reached.js";
 import { votersOf, type Configuration } from "../ring/configuration.js";
 import { type Family, familyOf } from "../storage/store.js";
@@ -159,6 +159,14 @@ export class OpenReplicas implements TwinHost {
     );
     const sizes = await Promise.all(growing.map((one) => this.bytesOf(one.partition)));
     return (await this.#options.hasRoomForTwin?.(sizes.reduce((sum, bytes) => sum + bytes, 0))) ?? true;
+  }
+
+  lostChildDepth(partition: PartitionId): number | undefined {
+    const { depth = 0 } = this.configurationOf(partition)!;
+    if (depth === 0 || depth === firstDepthOf(this.#foundingCount, partition)) return undefined;
+    const child = childOf(this.#foundingCount, partition, depth - 1);
+    const isLost = !this.#replicas.has(child) && this.#isOnlySource(this.configurationOf(child)!);
+    return isLost && this.#unsweptParentOf(child) !== undefined ? depth : undefined;
   }
 
   /** Returns the children that this node holds no copy of, but can still make from their parent's rows (L19). */
@@ -340,6 +348,9 @@ export class OpenReplicas implements TwinHost {
     this.#replicas.set(partition, replica);
     this.#empty.delete(partition);
     this.#waiting.delete(partition);
+    // The parent may have held back its sweep until now (L19).
+    const parent = this.#isOnlySource(configuration) ? this.#unsweptParentOf(partition) : undefined;
+    if (parent !== undefined) this.#context.wake(parent);
     if (waits) replica.catchUp.startAsLearner(this.#context.clock.monotonicMs());
     // Notify the outbox listener, because changes may be left over from when the replica was last open.
     if (!system) this.#context.onOutbox(partition);

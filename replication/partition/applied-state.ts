@@ -44,6 +44,8 @@ export interface AppliedStateOptions {
   /** The initial range. */
   readonly range: PartitionRange;
   readonly twin: () => Pick<Twin, "follow" | "rangeChanged">;
+  /** See `TwinHost.lostChildDepth`. The sweep at that depth is not applied until this returns undefined (L19). */
+  readonly lostChildDepth: () => number | undefined;
   /** Called when a change of the range has become readable. */
   readonly onRange: (before: PartitionRange) => void;
   /** Called when applied effects become readable. The list of effects is empty if `listsEffects` is false. */
@@ -70,7 +72,7 @@ export class AppliedState {
   /** Invariant: all effects up to this index are readable from the store. */
   #visibleIndex: LogIndex;
   #pause: ApplyPause | undefined;
-  /** Committed entries held back by a pause that has since ended. */
+  /** Committed entries held back by a pause that has since ended, or by a sweep that must wait. */
   #heldBack: readonly LogEntry[] = [];
   /** Incremented whenever the state is replaced. */
   #generation = 0;
@@ -141,7 +143,12 @@ export class AppliedState {
       due = [...this.#heldBack, ...committed];
       this.#heldBack = [];
     }
-    return this.#pause === undefined ? due : this.#pause.admit(due);
+    if (this.#pause !== undefined) due = this.#pause.admit(due);
+    const depth = due.length === 0 ? undefined : this.#options.lostChildDepth();
+    const sweepAt = depth === undefined ? -1 : due.findIndex((entry) => startsSweep(entry, depth));
+    if (sweepAt === -1) return due;
+    this.#heldBack = due.slice(sweepAt);
+    return due.slice(0, sweepAt);
   }
 
   /** Adds the effects of `entries`, which must not be empty, to the turn's writes. */
@@ -232,6 +239,14 @@ export class AppliedState {
     this.#pause?.visible(this.#visibleIndex);
     this.#options.onVisible(this.#visibleIndex, effects);
   }
+}
+
+/** The first step of a sweep always changes the range, in the same entry that deletes the first rows (L16). */
+function startsSweep({ bytes }: LogEntry, depth: number): boolean {
+  const entry = decodeEntry(bytes);
+  const effect = entry.kind === "write" ? entry.effects.find(({ key }) => isRangeKey(key)) : undefined;
+  const range = effect && decodeRange(effect.value);
+  return range?.seals.length === depth && range.sweep !== "due";
 }
 
 /** Returns the applied state as the layer above sees it. Only `getVersions` includes the rows' versions. */

@@ -88,6 +88,7 @@ export class PartitionReplica {
       index: restored.applied.index,
       range: options.range,
       twin: () => this.twin,
+      lostChildDepth: () => options.host.lostChildDepth(partition),
       onRange: (before) => this.#rangeChanged(before, options.host),
       listsEffects: options.onApplied !== undefined,
       onVisible: (index, effects) => this.#becameVisible(index, effects),

@@ -78,6 +78,8 @@ export interface TwinHost {
   exists(partition: PartitionId): boolean;
   /** Whether the disk has room for the partition's twin, beside the incomplete twins that will be sealed before it. */
   hasRoomFor(partition: PartitionId): Promise<boolean>;
+  /** Returns the depth of the partition's newest child, if that is lost and has yet to be forked again on this node (L19). */
+  lostChildDepth(partition: PartitionId): number | undefined;
   /** Called when a child that waits for this twin may no longer have to. */
   openWaitingChildren(): void;
 }
@@ -163,11 +165,8 @@ export class Twin {
   rangeChanged(before: PartitionRange, entry: Applied, batch: Mutation[]): void {
     const copy = this.#copy;
     if (copy === undefined || copy.sealedAt !== undefined) return;
-    const { depth, begin, isForced, sweep } = this.#parent.range;
-    // After a recovery, the parent may commit a pending sweep during the copy. Give up then, or the child would hold only the
-    // parent's rows and never delete them (L19).
-    const isTooLate = copy.begin === FORK_AGAIN && sweep === "done";
-    if (depth === before.depth && begin === copy.begin && !isTooLate) return;
+    const { depth, begin, isForced } = this.#parent.range;
+    if (depth === before.depth && begin === copy.begin) return;
     if (depth > before.depth && !isForced && this.isReadyFor(before.begin)) {
       copy.sealedAt = { index: entry.index, ballot: entry.ballot };
       batch.push(markOf(copy));

@@ -175,8 +175,8 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     "L19",
-    "a child is forked again from a parent that has finished its sweep",
-    patch(TWIN, " && !isTooLate"),
+    "a parent applies its sweep before its child is forked again",
+    patch("replication/partition/applied-state.ts", "sweepAt === -1", "true"),
   ),
   mutant(
     "L19",
