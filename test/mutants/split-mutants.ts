@@ -194,6 +194,11 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
     patch("cluster/changes/unsafe-recovery.ts", "copies[0]?.lastIndex !== 0", "true"),
   ),
   mutant(
+    "L19",
+    "a child that is forked again keeps the rows of deleted tables",
+    patch("database/jobs/split-sweeper.ts", "?.position.recoveryEpoch !== 0", " === undefined"),
+  ),
+  mutant(
     "L20",
     "a topology lists its seals before the first split",
     patch("ring/topology-codec.ts", "topology.sealTimes.length > 0 && "),

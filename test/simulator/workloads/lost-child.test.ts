@@ -2,9 +2,11 @@
  * Scripted unsafe recoveries right after a split (L19). One node loses its twin at the seal and gets no transfer. The other two
  * are then destroyed, so the child must be forked again from that node's copy of the parent. All times are virtual.
  */
-import { beforeEach, expect, it } from "vitest";
+import { beforeEach, expect, it, vi } from "vitest";
 import { RecordKind } from "../../../core/record-kind.js";
+import { SplitSweeper } from "../../../database/jobs/split-sweeper.js";
 import { tableIdOfItemKey } from "../../../database/records/record-key.js";
+import { SCAN_GUARDS } from "../../../database/records/scan-guards.js";
 import { decodeEntry } from "../../../replication/consensus/entry.js";
 import { decodeRange, isRangeKey } from "../../../replication/log/range-record.js";
 import type { LogEntry } from "../../../replication/messages.js";
@@ -80,7 +82,9 @@ async function recover(): Promise<void> {
 /** Waits for both sweeps, and checks that the survivor has each item of "Kept" once, and no other. */
 async function expectOnlyKeptItems(): Promise<void> {
   await until("the cluster settles", () => cluster.isSettled && survivor.driver.replicaOf(1) !== undefined);
-  const rows = [0, 1].flatMap((partition) => survivor.disk.rowsOfKind(partition, RecordKind.item));
+  const rows = [0, 1]
+    .flatMap((partition) => survivor.disk.rowsOfKind(partition, RecordKind.item))
+    .filter(({ key }) => !SCAN_GUARDS.some((guard) => Buffer.compare(guard.key, key) === 0));
   expect(rows.length).toBe(ITEM_COUNT);
   expect(rows.every(({ key }) => tableIdOfItemKey(key) === survivor.tables.usable("Kept").id)).toBe(true);
   const scan = { TableName: "Kept", Select: "COUNT", ConsistentRead: true };
@@ -112,6 +116,25 @@ it.each([
       survivor.crash({ powerCut: true });
       void survivor.start();
     }
+    await expectOnlyKeptItems();
+  },
+);
+
+it.each([
+  ["has deleted its own", Infinity],
+  ["has not applied the deletion", 0],
+])(
+  "a child that is forked again drops the items of a deleted table if its parent %s",
+  async (_, pastSeal) => {
+    await fill("Deleted");
+    // Keep the parent from sweeping the child's rows.
+    const find = vi.spyOn(SplitSweeper.prototype, "find").mockReturnValue([]);
+    await split(pastSeal);
+    await run(victims[0]!.send("DeleteTable", { TableName: "Deleted" }));
+    const { tables } = survivor;
+    await until("the table is gone", () => tables.all().length === 1 && tables.deleted().length === 0);
+    await recover();
+    find.mockRestore();
     await expectOnlyKeptItems();
   },
 );
