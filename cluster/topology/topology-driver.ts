@@ -17,7 +17,7 @@ import {
 } from "../../core/ids.js";
 import { Ticker } from "../../core/async/ticker.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
-import type { SystemChange, SystemGroup } from "../../replication/system-group/system-group.js";
+import type { SystemGroup } from "../../replication/system-group/system-group.js";
 import type { Transport } from "../../replication/transport.js";
 import { isQuorum, majorityOf } from "../../ring/configuration.js";
 import { memberOf, takesPart, type Topology } from "../../ring/topology.js";
@@ -41,7 +41,7 @@ import {
 import { PATCH_COUNT_RECORD, TOPOLOGY_RECORD, topologyRecordsIn } from "./topology-record.js";
 import type { TopologyRequestContext } from "./topology-request.js";
 import { reportOf, type TopologyReport } from "./topology-report.js";
-import { TopologyWriter } from "./topology-writer.js";
+import { TopologyWriter, type TopologyWriterOptions } from "./topology-writer.js";
 import { Upgrade, type NodeVersions } from "./upgrade.js";
 
 /** How often a report is built while partitions are moving. It is only sent if it has changed. */
@@ -80,7 +80,7 @@ export interface TopologyDriverOptions
   /**
    * Extra changes to commit to the system group along with the first topology recorded after an unsafe recovery (R33).
    */
-  readonly lineageChanges?: () => readonly SystemChange[];
+  readonly lineageChanges?: TopologyWriterOptions["lineageChanges"];
   /** Says why this node could not run with so many partitions, if it could not. */
   readonly obstacleToGrowth: (partitionCount: number) => string | undefined;
   /** Runs `work` after handing this node's leadership over, and lets it lead again afterwards. */
@@ -135,7 +135,7 @@ export class TopologyDriver {
     this.writer = new TopologyWriter({
       systemGroup,
       known: () => this.#applier.topology,
-      lineageChanges: options.lineageChanges ?? (() => []),
+      lineageChanges: options.lineageChanges ?? (() => ({ changes: [], isLast: true })),
       checkFences: (before, after) => checkFences(before, after, { ...options, ...this.context() }),
     });
     this.upgrade = new Upgrade({

@@ -9,7 +9,7 @@ import { applyChanges, type ChangeOutcome, type TopologyChange } from "../change
 import type { Topology } from "../../ring/topology.js";
 import { topologyRecordsIn, type TopologyRecords } from "./topology-record.js";
 
-/** A change fails after this many conflicts with other writers. */
+/** A change fails after this many conflicts with other writers, or batches of `lineageChanges`. */
 const ATTEMPTS_MAX = 20;
 
 /** Given the newest topology, returns the changes to make (possibly none) or a refusal. */
@@ -27,9 +27,10 @@ export interface TopologyWriterOptions {
   /** Returns the newest topology that this node has seen from any source. */
   readonly known: () => Topology;
   /**
-   * Extra changes to commit to the system group along with the first topology recorded after an unsafe recovery (R33).
+   * Returns the next batch of other changes that the system group needs after an unsafe recovery. The last batch is committed
+   * along with the first topology (R33).
    */
-  readonly lineageChanges: () => readonly SystemChange[];
+  readonly lineageChanges: (lineageId: string) => { changes: readonly SystemChange[]; isLast: boolean };
   /** Resolves to a refusal if the change would fence a store that is still needed (R41). */
   readonly checkFences: (before: Topology, after: Topology) => Promise<Refused | undefined>;
 }
@@ -64,10 +65,13 @@ export class TopologyWriter {
         const objection = await this.#options.checkFences(topology, outcome.topology);
         if (objection !== undefined) return objection;
       }
-      const changes = records.changesFor(outcome.topology);
-      if (!isRecorded) changes.push(...this.#options.lineageChanges());
-      if ((await this.#options.systemGroup.compareAndSet(changes)) !== undefined) return outcome;
-      await this.#options.systemGroup.refresh();
+      const { systemGroup, lineageChanges } = this.#options;
+      const { changes, isLast } = isRecorded
+        ? { changes: [], isLast: true }
+        : lineageChanges(topology.lineage!.id);
+      const batch = isLast ? [...records.changesFor(outcome.topology), ...changes] : changes;
+      if ((await systemGroup.compareAndSet(batch)) === undefined) await systemGroup.refresh();
+      else if (isLast) return outcome;
     }
     throw new CoveyError("ServiceUnavailable", "the topology keeps changing; try again");
   }

@@ -22,7 +22,7 @@ import { createMachine } from "../../database/machine.js";
 import { ChangeRows } from "../../database/replica/change-rows.js";
 import { recordLoss } from "../../database/tables/accepted-loss.js";
 import { mayBeCached } from "../../database/tables/cache-tag.js";
-import { skipLostNumbers } from "../../database/tables/lost-numbers.js";
+import { nextLostNumbers } from "../../database/tables/lost-numbers.js";
 import { TableCatalog, type TableLookup } from "../../database/tables/table-catalog.js";
 import type { TableMeter } from "../../database/tables/table-meter.js";
 import { VectorCache } from "../../database/vectors/vector-cache.js";
@@ -547,7 +547,7 @@ export class ClusterServices {
         await work();
         if (!this.#options.isDraining()) this.replication.resume();
       },
-      lineageChanges: () => skipLostNumbers(this.systemGroup),
+      lineageChanges: (lineageId) => nextLostNumbers(this.systemGroup, lineageId),
       runningAs: (nodeId) => this.members.live(nodeId),
       isNeighbor: (nodeId) => this.#options.neighbors()?.has(nodeId) !== false,
       onChange: (after, before) => {

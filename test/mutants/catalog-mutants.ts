@@ -106,4 +106,9 @@ export const CATALOG_MUTANTS: readonly Mutant[] = [
     "nobody takes over a deletion whose time is ahead",
     patch("database/jobs/table-sweeper.ts", "Math.abs(", "("),
   ),
+  mutant(
+    "R33",
+    "a recovery records its topology before all tables have skipped their numbers",
+    patch("database/tables/lost-numbers.ts", "isLast: false", "isLast: true"),
+  ),
 ];

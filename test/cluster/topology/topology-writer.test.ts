@@ -47,7 +47,10 @@ function writerOver(group: FakeSystemGroup, known: Topology): TopologyWriter {
     systemGroup: group as unknown as SystemGroup,
     known: () => known,
     checkFences: () => Promise.resolve(undefined),
-    lineageChanges: () => [{ key: "table-id", expectedVersion: 0, value: Uint8Array.of(1) }],
+    lineageChanges: () => ({
+      changes: [{ key: "table-id", expectedVersion: 0, value: Uint8Array.of(1) }],
+      isLast: true,
+    }),
   });
 }
 
