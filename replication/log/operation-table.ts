@@ -60,6 +60,8 @@ export class OperationTable {
   #received: { readonly atMs: number; readonly index: LogIndex }[] = [];
   #expiredTo: LogIndex = 0;
   #forgottenMs = -Infinity;
+  /** Element `n` is the index of the last entry whose length has `n` bits. */
+  readonly #lastOfSize = new Float64Array(32);
 
   constructor(bounds: OperationBounds) {
     this.#bounds = bounds;
@@ -100,6 +102,17 @@ export class OperationTable {
     return this.#recent.between(first, last);
   }
 
+  /** Returns an upper bound on the size of each log entry after `index`, for those who read operations from the log. */
+  entryBytesMaxAfter(index: LogIndex): number {
+    return (
+      2 **
+      Math.max(
+        0,
+        this.#lastOfSize.findLastIndex((last) => last > index),
+      )
+    );
+  }
+
   /** Records an operation. Must be called in log order. */
   add(operation: KnownOperation): void {
     const { operationId, index } = operation;
@@ -112,6 +125,7 @@ export class OperationTable {
 
   /** Adds the operation of a log entry, whichever node proposed it. Must be called in log order. */
   addLogged({ index, bytes }: LogEntry): void {
+    this.#lastOfSize[32 - Math.clz32(bytes.length)] = index;
     // Skip operations that are already recorded. The leader records its own when it evaluates them.
     if (index <= this.#newest) return;
     const operation = operationOf(bytes);

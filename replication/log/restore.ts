@@ -4,6 +4,7 @@ import type { LogIndex } from "../../core/ids.js";
 import type { Family, Reader, Row } from "../../storage/store.js";
 import { operationOf } from "../consensus/entry.js";
 import { LogTail } from "../consensus/log-tail.js";
+import { BATCH_BYTES_MAX } from "../message-limits.js";
 import type { LogEntry } from "../messages.js";
 import { readLocks } from "./locks.js";
 import { operationBoundsOf, OperationTable } from "./operation-table.js";
@@ -265,13 +266,15 @@ export async function restoreOperations(
 
 /**
  * Yields the operations of the entries after `after` up to `upTo`, in order and in batches, from the records of trimmed
- * operations and from the log. `snapshot` must not change, or a trim could hide some.
+ * operations and from the log. `snapshot` must not change, or a trim could hide some. It reads at most
+ * `BATCH_BYTES_MAX` of the log at a time, or one entry.
  */
 export async function* operationsBetween(
   snapshot: Reader,
   family: Family,
   after: LogIndex,
   upTo: LogIndex,
+  table: Pick<OperationTable, "entryBytesMaxAfter">,
 ): AsyncGenerator<readonly KnownOperation[]> {
   const before = { gte: OPERATIONS_START, lt: operationsKey(after + 2), reverse: true, limit: 1 };
   const [first] = await snapshot.scan(family, before);
@@ -285,11 +288,9 @@ export async function* operationsBetween(
       last = wanted.at(-1)?.index ?? last;
       yield wanted;
     }
-  for await (const rows of pagesOf(snapshot, family, {
-    gte: logKey(last + 1),
-    lt: logKey(upTo + 1),
-    limit: 256,
-  }))
+  // The store limits a scan only by rows, and reading one at a time would keep clients waiting at the seal.
+  const limit = Math.min(256, Math.ceil(BATCH_BYTES_MAX / table.entryBytesMaxAfter(last)));
+  for await (const rows of pagesOf(snapshot, family, { gte: logKey(last + 1), lt: logKey(upTo + 1), limit }))
     yield rows.flatMap(({ key, value }) => {
       const { index, bytes } = decodeLogEntry(key, value);
       const operation = operationOf(bytes);

@@ -64,7 +64,7 @@ const FORK_AGAIN = 0;
 interface Parent {
   readonly family: Family;
   readonly consensus: Pick<Replica, "isComplete">;
-  readonly operations: Pick<OperationTable, "expiredTo">;
+  readonly operations: Pick<OperationTable, "expiredTo" | "entryBytesMaxAfter">;
   readonly range: PartitionRange;
   readonly appliedIndex: LogIndex;
   readonly visibleIndex: LogIndex;
@@ -311,7 +311,8 @@ export class Twin {
     const { family } = copy;
     const snapshot = store.snapshot();
     try {
-      for await (const found of operationsBetween(snapshot, this.#parent.family, copy.operationsTo, upTo)) {
+      const { family: source, operations: table } = this.#parent;
+      for await (const found of operationsBetween(snapshot, source, copy.operationsTo, upTo, table)) {
         if (found.length === 0) continue;
         for (const operations of batchesOf(found, operationBytes, STEP_BYTES)) {
           if (copy.sealedAt === undefined) await pace?.();

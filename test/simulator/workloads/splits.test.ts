@@ -1,8 +1,10 @@
 /** Scripted splits of a cluster's only partition. All times are virtual. */
-import { beforeEach, expect, it } from "vitest";
+import { beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { RecordKind } from "../../../core/record-kind.js";
+import { BATCH_BYTES_MAX } from "../../../replication/message-limits.js";
 import type { Session } from "../../../replication/partitions.js";
-import { familyOf, mutationBytes } from "../../../storage/store.js";
+import { familyOf, mutationBytes, type Row, type Snapshot } from "../../../storage/store.js";
+import { MemoryStore } from "../../support/memory-store.js";
 import { tableRequest } from "../../support/tables.js";
 import { startCluster, type SimulatedCluster } from "../cluster.js";
 import type { SimulatedNode } from "../node.js";
@@ -78,6 +80,23 @@ it("a partition split copies large items in batches of limited size, even right 
   await split();
   expect(childBytesMax).toBeGreaterThan(itemBytes);
   expect(childBytesMax).toBeLessThan(50 * itemBytes);
+});
+
+it("a partition split reads the log in pages of limited size, even right after many small entries", async () => {
+  cluster.tunings.push(({ settings }) => ({ replication: { ...settings, logBytesKept: 2 ** 26 } }));
+  const node = cluster.nodes[0]!;
+  node.crash({ powerCut: false });
+  await run(node.start());
+  await run(cluster.createTable(tableRequest("Large", "pk:S")));
+  for (let i = 0; i < 100; i++) await put("k", "x".repeat(i < 70 ? i : 300_000 + i), "Large");
+  const snapshots = Object.getPrototypeOf(new MemoryStore({ partitionCount: 1 }).snapshot()) as Snapshot;
+  const scan = vi.spyOn(snapshots, "scan");
+  onTestFinished(() => scan.mockRestore());
+  await split();
+  const pages = await Promise.all(scan.mock.results.map(({ value }) => value as Promise<Row[]>));
+  const bytesMax = Math.max(...pages.map((rows) => rows.reduce((sum, { value }) => sum + value.length, 0)));
+  expect(bytesMax).toBeGreaterThan(300_000);
+  expect(bytesMax).toBeLessThan(BATCH_BYTES_MAX);
 });
 
 it("copies no further rows while the disk has not taken the last ones", async () => {
