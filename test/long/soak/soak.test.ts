@@ -62,6 +62,7 @@ it(
       ),
     );
     const writers = [ledger.startTransactions(), ...regions.map(({ db }) => documents.startWriter(db))];
+    await Promise.all(writers.map((writer) => writer.more(20)));
 
     const fromMs = Date.now();
     const panels = new Map(Object.keys(GAUGES).map((name) => [name, regions.map((): Point[] => [])]));
