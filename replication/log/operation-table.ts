@@ -102,15 +102,10 @@ export class OperationTable {
     return this.#recent.between(first, last);
   }
 
-  /** Returns an upper bound on the size of each log entry after `index`, for those who read operations from the log. */
+  /** Returns an upper bound on the size of each log entry after `index`, in bytes. */
   entryBytesMaxAfter(index: LogIndex): number {
-    return (
-      2 **
-      Math.max(
-        0,
-        this.#lastOfSize.findLastIndex((last) => last > index),
-      )
-    );
+    const bits = this.#lastOfSize.findLastIndex((last) => last > index);
+    return 2 ** Math.max(0, bits);
   }
 
   /** Records an operation. Must be called in log order. */
