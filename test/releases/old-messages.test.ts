@@ -13,12 +13,13 @@ import { REPLIES } from "../../node/monitor/poll-requests.js";
 import { readFrame, type Frame } from "../../node/peer/frame-reader.js";
 import { PROTOCOL_VERSION } from "../../node/peer/peer-limits.js";
 import { StringCache } from "../../node/peer/string-cache.js";
-import { plain, readRecording, recordedReleases, UPGRADE_ROUTES } from "./recording.js";
+import { OWNERS, plain, readRecording, recordedReleases, UPGRADE_ROUTES } from "./recording.js";
 
 /** The recorded cluster had four partitions. The system group comes after them. */
 const SYSTEM_PARTITION = 4;
 
-const frameOf = (bytes: string) => readFrame(Buffer.from(bytes, "base64"), new StringCache()) as Frame;
+const frameOf = (bytes: string) =>
+  readFrame(Buffer.from(bytes, "base64"), new StringCache(), OWNERS) as Frame;
 
 /** A recording has the names that its release gave to decoded fields. Only their numbers are sent. */
 const withCurrentNames = (decoded: object) =>

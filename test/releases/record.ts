@@ -2,7 +2,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { DynamoDB, type AttributeValue, type Projection } from "@aws-sdk/client-dynamodb";
+import {
+  DynamoDB,
+  type AttributeValue,
+  type CreateTableInput,
+  type Projection,
+} from "@aws-sdk/client-dynamodb";
 import { IAM } from "@aws-sdk/client-iam";
 import fc from "fast-check";
 import { VERSION } from "../../core/version.js";
@@ -12,12 +17,18 @@ import { readFrame } from "../../node/peer/frame-reader.js";
 import { FrameWriter } from "../../node/peer/frame-writer.js";
 import { StringCache } from "../../node/peer/string-cache.js";
 import type { PeerMessage } from "../../replication/messages.js";
+import { pairFlags } from "../end-to-end/support/pair-flags.js";
+import { Program } from "../end-to-end/support/program.js";
+import { untilAtRest } from "../end-to-end/support/topology-admin.js";
 import { messagesByKind } from "../node/peer/messages.js";
 import { TemporaryDirectory } from "../support/guard.js";
-import { LocalNodes, type LocalNodesOptions } from "../support/local-nodes.js";
+import { LocalNodes, MAIN, type LocalNodesOptions } from "../support/local-nodes.js";
 import { buildPatched } from "../support/patched-build.js";
+import { listOf, vectorIndex, vectorTable } from "../support/vectors.js";
 import {
+  OWNERS,
   packFiles,
+  PAINTS,
   plain,
   TABLE,
   UPGRADE_ROUTES,
@@ -130,6 +141,47 @@ async function fill(nodes: LocalNodes, midway: () => Promise<void>) {
   return { backupArn: BackupArn!, backedUp, items, streamRecords: ITEMS + 2 };
 }
 
+/** Uses the features of cluster version 2, and resolves to the items of `PAINTS`. */
+async function fillPaints(nodes: LocalNodes) {
+  const [dynamo, TableName, region] = [new DynamoDB(nodes.sdkConfig(0)), PAINTS, "eu-west-1"];
+  const other = await LocalNodes.start({ count: 1, environment: { COVEY_REGION: region } });
+  await Program.run(MAIN, `region link --tables ${PAINTS} ${pairFlags(nodes, other)}`.split(" "));
+  await dynamo.createTable(vectorTable(TableName, [vectorIndex("near", "EUCLIDEAN")]) as CreateTableInput);
+  await dynamo.updateContinuousBackups({
+    TableName,
+    PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: true },
+  });
+  await dynamo.updateTable({ TableName, ReplicaUpdates: [{ Create: { RegionName: region } }] });
+  const put = async (count: number): Promise<void> => {
+    for (let id = 0; id < count; id++)
+      await dynamo.putItem({
+        TableName,
+        Item: { description: { S: "red ✓" }, pk: { S: `paint ${id}` }, v: listOf([id, 0, 0]) },
+      });
+  };
+  while (!nodes.http.some((_, i) => nodes.log(i).includes("table dictionary extended"))) await put(ITEMS);
+  // The other half stays in the old form.
+  await put(ITEMS / 2);
+  await Program.run(MAIN, [
+    "split",
+    "--yes",
+    "--admin",
+    nodes.admin[0]!,
+    "--cluster-secret-file",
+    nodes.secretFile,
+  ]);
+  await other.remove();
+  await dynamo.deleteItem({ TableName, Key: { pk: { S: "paint 0" } } });
+  const deletedAtMs = Date.now();
+  await until(async () => {
+    const { ContinuousBackupsDescription: backups } = await dynamo.describeContinuousBackups({ TableName });
+    return Number(backups!.PointInTimeRecoveryDescription!.LatestRestorableDateTime) > deletedAtMs + 2_000;
+  });
+  const { Items } = await dynamo.scan({ TableName, ConsistentRead: true });
+  dynamo.destroy();
+  return plain(Items!);
+}
+
 async function withNodes<T>(
   options: LocalNodesOptions,
   work: (nodes: LocalNodes, store: string) => Promise<T>,
@@ -148,14 +200,16 @@ async function withNodes<T>(
 function recordFiles(): Promise<Recordings["files"]> {
   return withNodes({ count: 1 }, async (nodes, store) => {
     // The restart puts the first half of the items into table files. The kill leaves the rest in the journal.
+    let paints: Record<string, AttributeValue>[] = [];
     const written = await fill(nodes, async () => {
+      paints = await fillPaints(nodes);
       await nodes.kill(0, "SIGTERM");
       await nodes.restart(0);
     });
     await nodes.kill(0, "SIGKILL");
     const secret = readFileSync(nodes.secretFile, "utf8");
     const folders = { dataDirectory: packFiles(nodes.dataDirectory(0)), objectStore: packFiles(store) };
-    return { killedAtMs: Date.now(), secret, ...folders, ...written };
+    return { killedAtMs: Date.now(), secret, ...folders, ...written, paints };
   });
 }
 
@@ -190,6 +244,8 @@ async function recordMessages(): Promise<Recordings["messages"]> {
         body: '{"version": 1000}',
       });
     });
+    await untilAtRest(nodes.admin, ["node-1", "node-2", "node-3", "node-4"]);
+    await fillPaints(nodes);
     await nodes.stopAll();
     return [0, 1, 2, 3].flatMap((i) => nodes.log(i).split("\n"));
   });
@@ -205,7 +261,7 @@ async function recordMessages(): Promise<Recordings["messages"]> {
       return frame.take();
     }),
   );
-  const decodeFrame = (bytes: Buffer) => readFrame(bytes, new StringCache());
+  const decodeFrame = (bytes: Buffer) => readFrame(bytes, new StringCache(), OWNERS);
   const frames = examplesOf(recorded("frame"), (bytes) => {
     const frame = decodeFrame(bytes);
     if (frame.kind === "refused") throw new Error(frame.why);

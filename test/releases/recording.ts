@@ -29,6 +29,8 @@ export interface Recordings {
     readonly backedUp: Record<string, AttributeValue>[];
     readonly items: Record<string, AttributeValue>[];
     readonly streamRecords: number;
+    /** The items of `PAINTS`, in the order of a scan. Since 0.2.0, whose partitions have also split once. */
+    readonly paints?: Record<string, AttributeValue>[];
   };
   readonly messages: {
     readonly frames: Sample[];
@@ -43,7 +45,15 @@ export interface Recordings {
 /** The admin routes that the controller and the commands read from nodes that have not been upgraded yet. */
 export const UPGRADE_ROUTES = ["status", "readiness", "load", "topology", "nodes", "backupStatus"] as const;
 
+/** Stands in for the two ends of the link that a recorded frame was sent on. Ballots name them by number. */
+export const OWNERS = [
+  { nodeId: "sender", boot: 1 },
+  { nodeId: "receiver", boot: 2 },
+];
+
 export const TABLE = "messages";
+/** A global table with a vector index and compact items. */
+export const PAINTS = "paints";
 export const USER = "reader";
 
 export function recordedReleases(): string[] {

@@ -6,6 +6,7 @@ import { DynamoDBStreams } from "@aws-sdk/client-dynamodb-streams";
 import { IAM } from "@aws-sdk/client-iam";
 import { describe, expect, it, onTestFinished } from "vitest";
 import {
+  PAINTS,
   plain,
   readRecording,
   recordedReleases,
@@ -15,6 +16,7 @@ import {
 } from "../../releases/recording.js";
 import { TemporaryDirectory } from "../../support/guard.js";
 import { LocalNodes, MAIN } from "../../support/local-nodes.js";
+import { listOf } from "../../support/vectors.js";
 import { Program } from "../support/program.js";
 
 describe.each(recordedReleases())("the current build, given files written by release %s,", (release) => {
@@ -87,20 +89,10 @@ describe.each(recordedReleases())("the current build, given files written by rel
 
   it("splits the old partitions once the upgrade is finished, and keeps their items and index rows", async () => {
     const nodes = await startNode(files.dataDirectory);
-    const covey = async (...args: string[]) => {
-      const flags = ["--yes", "--admin", nodes.admin[0]!, "--cluster-secret-file", nodes.secretFile];
-      const program = new Program(MAIN, [...args, ...flags]);
-      return { exitCode: await program.ended, text: program.output + program.errors };
-    };
-    expect(await covey("split")).toMatchObject({
-      exitCode: 1,
-      text: expect.stringContaining("covey upgrade finish"),
-    });
-    expect(await covey("upgrade", "finish")).toMatchObject({ exitCode: 0 });
-    expect(await covey("split")).toMatchObject({
-      exitCode: 0,
-      text: expect.stringContaining("has 8 partitions"),
-    });
+    const hasSplit = files.paints !== undefined;
+    if (!hasSplit) expect(await covey(nodes, "split", 1)).toContain("covey upgrade finish");
+    await covey(nodes, "upgrade finish");
+    expect(await covey(nodes, "split")).toContain(`has ${hasSplit ? 16 : 8} partitions`);
 
     const dynamo = new DynamoDB(nodes.sdkConfig(0));
     onTestFinished(() => dynamo.destroy());
@@ -113,6 +105,27 @@ describe.each(recordedReleases())("the current build, given files written by rel
         .toBe(files.items.length);
   });
 
+  it.each(files.paints ? ["data directory", "backups"] : [])(
+    "has the compact items and vectors of a global table from the %s",
+    async (source) => {
+      const isRestored = source === "backups";
+      const nodes = await startNode(isRestored ? {} : files.dataDirectory);
+      if (isRestored) await covey(nodes, "restore");
+      const [dynamo, TableName] = [new DynamoDB(nodes.sdkConfig(0)), PAINTS];
+      onTestFinished(() => dynamo.destroy());
+      expect(new Set(plain((await dynamo.scan({ TableName, ConsistentRead: true })).Items!))).toEqual(
+        new Set(files.paints),
+      );
+      expect((await dynamo.describeTable({ TableName })).Table!.Replicas ?? []).toHaveLength(
+        isRestored ? 0 : 1,
+      );
+      const search = { TableName, IndexName: "near", SearchVector: listOf([0, 0, 0]).L, TopK: 1 };
+      await expect
+        .poll(async () => (await dynamo.searchVectors(search)).SearchResults)
+        .toMatchObject([{ Item: { pk: { S: "paint 1" } } }]);
+    },
+  );
+
   it("restores the old backup into a new cluster", async () => {
     const dynamo = new DynamoDB((await startNode({})).sdkConfig(0));
     onTestFinished(() => dynamo.destroy());
@@ -124,3 +137,11 @@ describe.each(recordedReleases())("the current build, given files written by rel
     expect(plain((await dynamo.scan({ TableName, ConsistentRead: true })).Items!)).toEqual(files.backedUp);
   });
 });
+
+function covey({ admin, secretFile }: LocalNodes, command: string, exitCode = 0): Promise<string> {
+  return Program.run(
+    MAIN,
+    [...command.split(" "), "--yes", "--admin", admin[0]!, "--cluster-secret-file", secretFile],
+    exitCode,
+  );
+}

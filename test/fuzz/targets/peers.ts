@@ -15,7 +15,7 @@ import { frameLength, FrameReader } from "../../../gossip/wire/stream-frame.js";
 import { readFrame } from "../../../node/peer/frame-reader.js";
 import { FrameWriter } from "../../../node/peer/frame-writer.js";
 import { StringCache } from "../../../node/peer/string-cache.js";
-import { readRecording } from "../../releases/recording.js";
+import { OWNERS, readRecording } from "../../releases/recording.js";
 import { chunksOf, named, withName, type Target } from "../target.js";
 
 /** The decoders of what peer messages carry, by the message's topic or operation. */
@@ -38,11 +38,11 @@ function recorded(kind: "frames" | "generatedFrames" | "packets"): Buffer[] {
 }
 
 function messagesOf(bytes: Uint8Array) {
-  const frame = readFrame(bytes, new StringCache());
+  const frame = readFrame(bytes, new StringCache(), OWNERS);
   return frame.kind === "frame" ? frame.messages : undefined;
 }
 
-/** The recorded cluster has no global table. */
+/** The recording has only some of the commands of global tables. */
 function globalPayloads(): Buffer[] {
   const [at, key] = [{ tableId: 1, revision: 2, region: 3 }, Buffer.from("key")];
   const write = { timeMicros: 4, region: 3 };
