@@ -49,6 +49,12 @@ function warningsOf({ system, partitions, emptied, stuck, lost, survivors }: Rec
       `${partitions.length} partitions have lost their majority. Each continues from its survivor's copy: acknowledged writes after its lastIndex are lost, and a client's retry of one of them is executed again.`,
     );
   }
+  const forked = partitions.filter(({ lastIndex }) => lastIndex === 0).map(({ partition }) => partition);
+  if (forked.length > 0) {
+    warnings.push(
+      `The survivors have no log of partitions ${listed(forked)}. One that a split has just created is rebuilt from its parent, but can lack items if the parent was already deleting them. Check the tables afterwards.`,
+    );
+  }
   if (emptied.length > 0) {
     const named = emptied.map(({ partition }) => partition);
     warnings.push(`No complete copy of partitions ${listed(named)} is left: all of their items are lost.`);

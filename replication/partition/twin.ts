@@ -165,8 +165,11 @@ export class Twin {
   rangeChanged(before: PartitionRange, entry: Applied, batch: Mutation[]): void {
     const copy = this.#copy;
     if (copy === undefined || copy.sealedAt !== undefined) return;
-    const { depth, begin, isForced } = this.#parent.range;
-    if (depth === before.depth && begin === copy.begin) return;
+    const { depth, begin, isForced, sweep } = this.#parent.range;
+    // The parent should hold back its sweep during this copy. If it has swept anyway, give up, or the child would hold only
+    // the parent's rows and never delete them (L19).
+    const isTooLate = copy.begin === FORK_AGAIN && sweep === "done";
+    if (depth === before.depth && begin === copy.begin && !isTooLate) return;
     if (depth > before.depth && !isForced && this.isReadyFor(before.begin)) {
       copy.sealedAt = { index: entry.index, ballot: entry.ballot };
       batch.push(markOf(copy));

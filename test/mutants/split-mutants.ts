@@ -180,6 +180,11 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     "L19",
+    "a child is forked again from a parent that has finished its sweep",
+    patch(TWIN, " && !isTooLate"),
+  ),
+  mutant(
+    "L19",
     "a parent moves away before its child is forked again",
     patch("cluster/changes/move-schedule.ts", " || forkable.get(survivor)?.includes(child) === true"),
   ),

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { recoveryView } from "../../../cluster/topology/recovery-view.js";
 import { initialTopology, lastRecoveryOf, memberOf, type Topology } from "../../../ring/topology.js";
 import { configurationOf, isQuorum } from "../../../ring/configuration.js";
 import {
@@ -258,12 +259,13 @@ describe("with five replicas, a lost child (L19)", () => {
     expect([partitions[0]!.survivor, partitions[8]!.survivor]).toEqual([best, best]);
   });
 
-  it("is forked again on a node that has not heard of it yet", () => {
+  it("is forked again on a node that has not heard of it yet, and the plan warns of missing items", () => {
     const unaware = survivor(three, "d", { copies: { 0: copy(2, 11) } });
     const lagging = survivor(topology, "e", { copies: { 0: copy(2, 10), 8: copy(0, 0) } });
     const copies = new Map([[0, copy(2, 11)]]);
     const plan = planned([[unaware[0], { ...unaware[1], copies }], lagging], ["a", "b", "c"]);
     expect(plan.partitions[8]).toMatchObject({ partition: 8, survivor: "d" });
+    expect(recoveryView(plan).warnings.join()).toContain("The survivors have no log of partitions 8.");
   });
 
   it("is reported as having no copy if the parent's best copy has begun its sweep", () => {
