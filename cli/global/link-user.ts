@@ -50,9 +50,9 @@ export class LinkUser {
     const Resource = tables.map((table) => `arn:aws:dynamodb:${region}:${accountId}:table/${table}`);
     const Action = [...REPLICATE, ...(manage ? MANAGE : [])];
     const Statement = [
-      { ...allow, Action: CHECK, Resource: "*" },
-      { ...allow, Action, Resource },
-      // Deny everything else, or a table or role that is open to every user would be open to the other region too.
+      // The limits are Deny statements, so they also hold for a table or role that is open to every user. The Allow does not
+      // repeat the lists, because a user's policies must fit in 2 KB.
+      { ...allow, Action: "*", Resource: "*" },
       {
         Effect: "Deny",
         Action: "*",

@@ -114,6 +114,11 @@ it("linking again replaces the key, and no call over the link fails meanwhile", 
     if (isForwarded) expect(user).toContain(`"dynamodb:${name}"`);
 });
 
+it("a link with --manage can name fifteen more tables", async () => {
+  const names = Array.from({ length: 15 }, (_, i) => `invoices-${i}`);
+  expect(await shell.ok(linkCommand([SAMPLES, ...names].join()))).toContain("invoices-14, with --manage");
+});
+
 it("a link allows only its tables, and deletes no replica without --manage", async () => {
   await shell.ok(`${linkCommand().replace("--manage", "")} && ${us.covey} table create private --key id:S`);
   const update = (change: string) => refusalOf(`${us.covey} table update ${change} eu-west-1 --yes`);
