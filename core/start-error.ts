@@ -19,7 +19,7 @@ export type StartProblem =
   | "removed"
   | "node-ended";
 
-/** Part of the last message of a removed node. A local cluster looks for it in the node's log. */
+/** A removed node logs this before it exits. `npm start` looks for it to tell a removal from a crash. */
 export const REMOVED_FROM_CLUSTER = "was removed from cluster";
 
 export class StartError extends Error {

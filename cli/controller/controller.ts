@@ -84,7 +84,7 @@ export class Controller {
     if (!isActive) return { kind: decision.kind, message };
     if (!(await lease.update(notesAfter(situation, decision), message)))
       throw new CommandError("another instance has taken over");
-    // This is not a decision, or a standby instance would never be ready beside an active one of release 0.1.0.
+    // Keep this out of `decide`. A 0.1.0 controller never writes the flag, so a standby would wait for it and never become ready.
     const hasFormed = hasFormedNow(situation);
     if (hasFormed !== undefined && hasFormed !== set.hasFormed) await workload.recordFormed(hasFormed, set);
     try {

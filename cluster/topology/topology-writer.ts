@@ -9,7 +9,7 @@ import { applyChanges, type ChangeOutcome, type TopologyChange } from "../change
 import type { Topology } from "../../ring/topology.js";
 import { topologyRecordsIn, type TopologyRecords } from "./topology-record.js";
 
-/** A change fails after this many conflicts with other writers, or batches of `lineageChanges`. */
+/** Maximum number of writes for one change. Retries after a conflict and batches of `lineageChanges` both count. */
 const ATTEMPTS_MAX = 20;
 
 /** Given the newest topology, returns the changes to make (possibly none) or a refusal. */

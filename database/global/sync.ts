@@ -203,7 +203,7 @@ export function learn(regions: Regions, table: GlobalTable, from: number, record
 
 /**
  * Throws ValidationException if a time from another region is so high that no later write could beat it (G22). The limit is above
- * every clock reading. It rises with time, or other regions would refuse the write that follows one at the limit.
+ * every clock reading. It keeps rising, so an item at the limit can still be overwritten.
  */
 export function checkTime(regions: Regions, timeMicros: number): void {
   if (timeMicros > CLOCK_MICROS_MAX && timeMicros > CLOCK_MICROS_MAX + microsOf(regions.nowMs()))

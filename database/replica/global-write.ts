@@ -171,8 +171,8 @@ export function needsIndexBackfill({ stored }: MergedRow, table: TableDefinition
 }
 
 /**
- * Keeps the small rows if they fit. The backfill can fail, and the sender then retries with the item's latest state. That either
- * changes a large row, or is large enough for another backfill. But it can be small, and leave a small row unchanged (G4).
+ * Leaves large index rows to the backfill, and keeps the small ones if they fit. If the backfill fails and the item shrinks before
+ * the retry, there is no second backfill. A small row would then look unchanged and never be written (G4).
  */
 function withoutLargeIndexRows(effects: readonly Effect[], table: TableDefinition): readonly Effect[] {
   const isLarge = ({ value }: Effect): boolean => needsBackfill(expandedLengthOf(value), indexCountOf(table));

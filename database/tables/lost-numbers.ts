@@ -20,7 +20,7 @@ const TABLE_IDS_SKIPPED = 10_000;
  * have made to one table.
  */
 const REVISIONS_SKIPPED = 10_000;
-/** Large, so that most catalogs change in one command. The other half is left for the topology. */
+/** Half of a command's size limit, which leaves room for the topology. Most catalogs fit in one batch. */
 const BATCH_BYTES = PAYLOAD_BYTES_MAX / 2;
 /** Holds a lineage's id and the key of the next table. Release 0.1.0 ignores it and skips all numbers again, which is safe. */
 const PROGRESS_KEY = "lost-numbers";

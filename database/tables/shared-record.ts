@@ -98,7 +98,7 @@ export function microsOf(timeMs: number): number {
   return Math.max(0, Math.min(Math.floor(timeMs * 1_000), CLOCK_MICROS_MAX));
 }
 
-/** Adds 1 without leaving the safe integers. Only a hostile region together with a wrong clock gets that high (G22). */
+/** Adds 1 without leaving the safe integers. It takes both a hostile region and a wrong clock to reach the limit (G22). */
 export function increment(value: number): number {
   return Math.min(value + 1, Number.MAX_SAFE_INTEGER);
 }

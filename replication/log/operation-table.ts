@@ -60,7 +60,7 @@ export class OperationTable {
   #received: { readonly atMs: number; readonly index: LogIndex }[] = [];
   #expiredTo: LogIndex = 0;
   #forgottenMs = -Infinity;
-  /** Element `n` is the index of the last entry whose length has `n` bits. */
+  /** Element `n` is the index of the last entry with a size between 2^(n-1) and 2^n bytes. */
   readonly #lastOfSize = new Float64Array(32);
 
   constructor(bounds: OperationBounds) {

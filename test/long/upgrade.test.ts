@@ -77,7 +77,7 @@ it(
       await expect(application.sdk.scan({ TableName: LEDGER })).rejects.toThrow("not authorized");
       expect.soft(application.errors.splice(0), name).toEqual([]);
     };
-    /** Resolves to a Unix second at which both releases ran. */
+    /** Restarts each node with `program`. Resolves to a Unix time, in seconds, when both releases were running. */
     const install = async (program: string, what: string): Promise<number> => {
       let second = 0;
       for (const i of programs.keys()) {
@@ -154,7 +154,7 @@ function copyStore(): string {
   return copy;
 }
 
-/** Takes the last way back in docs/upgrades.md, and resolves to a client of the new cluster. */
+/** Restores the copied backups into a new 0.1.0 cluster, as docs/upgrades.md describes. Resolves to a client for it. */
 async function restoreOld(store: string, second: number): Promise<DynamoDB> {
   const nodes = await LocalNodes.prepare({
     count: 1,

@@ -29,7 +29,7 @@ export interface Recordings {
     readonly backedUp: Record<string, AttributeValue>[];
     readonly items: Record<string, AttributeValue>[];
     readonly streamRecords: number;
-    /** The items of `PAINTS`, in the order of a scan. Since 0.2.0, whose partitions have also split once. */
+    /** The items of `PAINTS`, in the order of a scan. Only recordings from 0.2.0 on have them, and those also include one split. */
     readonly paints?: Record<string, AttributeValue>[];
   };
   readonly messages: {

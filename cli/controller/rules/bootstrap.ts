@@ -6,7 +6,7 @@ import type { Cluster, Decision, NoCluster, Situation } from "./state.js";
 
 /** Returns what to record as `hasFormed`. Once true, it stays true. */
 export function hasFormedNow({ set, cluster }: Situation<Cluster | NoCluster>): boolean | undefined {
-  // Only members are ready.
+  // A pod becomes ready only after it has joined a cluster.
   if (!("why" in cluster) || set.pods.some(({ phase }) => phase === "ready")) return true;
   // A new StatefulSet has one pod. Any other claim may hold the data of an earlier installation.
   const hasOtherClaims = set.claims.some(({ ordinal }) => ordinal !== set.firstOrdinal);
@@ -18,7 +18,7 @@ export function isNew(situation: Situation<Cluster | NoCluster>): boolean {
   return situation.set.hasFormed === false && hasFormedNow(situation) === false;
 }
 
-/** Runs exactly the expected pods of a new cluster, because nodes form none while there are too few or too many. */
+/** Scales a new cluster to the expected number of pods. It cannot form with more or fewer. */
 export function resizeNew({ set, policy }: Situation<Cluster | NoCluster>): Decision | undefined {
   const replicas = Math.min(policy.expect, policy.pods);
   if (replicas === set.replicas) return undefined;
@@ -26,7 +26,7 @@ export function resizeNew({ set, policy }: Situation<Cluster | NoCluster>): Deci
 }
 
 /**
- * Returns the claims that a new cluster does not need. As retiring claims, they bring no pod back, and are deleted only
+ * Returns the claims that a new cluster does not need. The controller starts no pods for them, and deletes them only
  * once a healthy cluster shows that they hold no member.
  */
 export function surplusClaims({ set, policy }: Situation<Cluster | NoCluster>): string[] {

@@ -52,7 +52,7 @@ export class Cluster {
   readonly network: Network;
   readonly shim: SyncShim;
   readonly #directory = new TemporaryDirectory("covey-chaos-");
-  /** Only a region has these two paths. */
+  /** These two paths exist only if the option `region` is set. */
   readonly secretFile = join(this.#directory.path, "cluster-secret");
   readonly objectStore = join(this.#directory.path, "buckets");
   readonly #isRegion: boolean;

@@ -11,7 +11,7 @@ export class Program {
   readonly ended: Promise<number | null>;
   readonly #killAtExit = (): void => void this.#process.kill("SIGKILL");
 
-  /** Resolves to all that a program prints. Rejects if it ends with another exit code. */
+  /** Runs a program and resolves to its stdout and stderr. Rejects unless it exits with `exitCode`. */
   static async run(file: string, args: readonly string[], exitCode = 0): Promise<string> {
     const program = new Program(file, args);
     const code = await program.ended;

@@ -21,7 +21,7 @@ const INTERVAL_MS = 100;
 
 const [mode, host] = process.argv.slice(2);
 const tableName = process.env["TABLE"]!;
-/** Keeps apart the items of applications that write to one global table. */
+/** Keeps ids unique when several applications write to the same global table. */
 const idSuffix = process.env["ID_SUFFIX"]!;
 const ca = readFileSync(process.env["CA_FILE"]!, "utf8");
 const credentials = {

@@ -63,7 +63,7 @@ async function expectReplicated(from: Region, to: Region): Promise<void> {
   await from.release.expectPods(3);
 }
 
-/** Copies the release's secret and forwards its ports. Returns the flags that name them to `covey region link`. */
+/** Copies the release's secret and forwards its ports. Returns the matching flags for `covey region link`. */
 async function linkFlags(release: Release, prefix: string): Promise<string[]> {
   const field = "jsonpath={.data.cluster-secret}";
   const secret = await release.namespace.kubectl(

@@ -9,7 +9,7 @@ import { SEED } from "../../harness/mode.js";
 import { say } from "../workloads/say.js";
 import type { Region } from "./region.js";
 
-/** These end at most two processes, and never that of the first member. */
+/** Faults that kill one or two nodes. They never hit the first node, which we watch for leaks. */
 const FATAL = ["node killed", "majority killed", "full disk", "failing disk", "power cut", "wiped disk"];
 const OTHERS = [
   "long pause",

@@ -14,7 +14,7 @@ import { LEDGER, type Ledger } from "../workloads/ledger.js";
 import { say } from "../workloads/say.js";
 import type { Region } from "./region.js";
 
-/** The regions split until they have this many partitions. They do so early, because more partitions need more files and memory. */
+/** The regions split until they have this many partitions. They split early, so the extra files and memory do not look like a leak. */
 export const PARTITIONS_MAX = 16;
 /** This only catches hangs. Faults make every step slow. */
 const STEP_MS = 15 * 60_000;
@@ -31,7 +31,7 @@ export async function operate(
     const { cluster, members, spares, admin } = regions[round % regions.length]!;
     for (const { name, carryOut } of TOPOLOGY_CHANGES)
       say(`${name}: ${await carryOut(cluster, members, spares)}`);
-    // This is refused while a node is down.
+    // Retry, because a key rotation fails while any node is down.
     await eventually(() => ask(admin[0]!, "/keys/rotate", { table: DOCUMENTS }));
     say(`restore: ${await ledger.checkRestore(second)}`);
     say(`export and bulk load: ${await ledger.checkPoint(await exportAndLoad(regions[0]!, second), second)}`);

@@ -22,7 +22,7 @@ export interface Region {
   /** The permanent nodes. No fault restarts the first one, so that a leak has time to show. */
   readonly members: readonly string[];
   readonly spares: readonly string[];
-  /** The members' URLs for this process. */
+  /** Local URLs that forward to the members. */
   readonly admin: readonly string[];
   readonly http: readonly string[];
   readonly secretFile: string;

@@ -33,7 +33,7 @@ const SAMPLE_MS = 10_000;
 const P99 = "p99 of each second between faults, ms";
 /**
  * How much higher the last third of a run may be than the middle one. Streams keep every change for a day, so the data
- * grows steadily, which makes 5/3 for the disk.
+ * grows steadily. The disk's limit therefore catches only growth that is faster than linear.
  */
 const GROWTH_MAX: Readonly<Record<string, number>> = {
   "resident memory, MiB": 1.15,

@@ -1,4 +1,4 @@
-/** Samples what a node uses, plots it, and says whether it creeps. */
+/** Measures and plots a node's memory, open files and disk space. */
 import { readdirSync, readFileSync, statfsSync } from "node:fs";
 import type { Host } from "../../chaos/cluster/host.js";
 

@@ -1,6 +1,6 @@
 /**
- * A table with a local index, TTL and vectors, which can be written in several regions. Each region has a shelf of its own, whose
- * contents follow from its number of turns. All regions compete for the items on a shared shelf, and add items that expire.
+ * A table with a local index, TTL and vectors, which can be written in several regions. Each region writes its own keys in a fixed
+ * order, so the expected items can be computed. All regions also overwrite a few shared keys, and add items that expire.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { paginateScan, type DynamoDB, type ScanInput, type UpdateTableInput } from "@aws-sdk/client-dynamodb";
@@ -20,7 +20,7 @@ const PAUSE_MS = 400;
 /** Every other document is deleted this many turns later. */
 const TURNS_KEPT = 20;
 const SHARED_ITEMS = 7;
-/** Spreads each shelf over the partitions. */
+/** Number of partition keys per region. */
 const ROWS = 64;
 
 function vectorOf(seed: number): number[] {
@@ -100,7 +100,7 @@ export class Documents {
             extra: [],
           });
         }
-        // These are the vectors of kept documents and of deleted ones.
+        // Search for both existing and deleted documents.
         for (let turn = 0; turn < this.#regions[0]!.turns; turn += 37) {
           const query = vectorOf(turn * 8);
           expect(await search(db, query)).toEqual(exactSearch("EUCLIDEAN", query, own)[0]!.Item["title"]);
