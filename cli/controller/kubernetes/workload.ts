@@ -1,7 +1,7 @@
 /** Reads and changes a StatefulSet, its pods, their claims, and the ConfigMap that says whether the cluster has formed. */
 import { z } from "zod";
 import type { Claim, Pod, Pods } from "../rules/state.js";
-import type { ApiClient } from "./api-client.js";
+import { ApiError, type ApiClient } from "./api-client.js";
 
 /** Name of the claim template that holds the nodes' data. */
 const VOLUME = "data";
@@ -62,7 +62,7 @@ export interface WorkloadView extends Pods {
   readonly annotations: Readonly<Record<string, string>>;
   /** The IP addresses of the pods that are ready. */
   readonly readyHosts: readonly string[];
-  /** Holds `hasFormed`. Undefined if the StatefulSet names none, as in the chart of release 0.1.0. */
+  /** Holds `hasFormed`. Undefined if it was deleted, or if the StatefulSet names none, as in the chart of release 0.1.0. */
   readonly configMap?: z.infer<typeof configMapSchema> | undefined;
 }
 
@@ -179,7 +179,12 @@ export class Workload {
 
   async #readConfigMap(name: string | undefined): Promise<WorkloadView["configMap"]> {
     if (name === undefined) return undefined;
-    return configMapSchema.parse(await this.#api.ask("GET", `${this.#core}/configmaps/${name}`));
+    try {
+      return configMapSchema.parse(await this.#api.ask("GET", `${this.#core}/configmaps/${name}`));
+    } catch (error) {
+      if (error instanceof ApiError && error.status === 404) return undefined;
+      throw error;
+    }
   }
 }
 

@@ -1,6 +1,6 @@
 /** Goal: the controller reads Kubernetes' objects correctly, and only one instance acts. */
 import { expect, it, onTestFinished } from "vitest";
-import { ApiClient } from "../../../cli/controller/kubernetes/api-client.js";
+import { ApiClient, ApiError } from "../../../cli/controller/kubernetes/api-client.js";
 import { Lease } from "../../../cli/controller/kubernetes/lease.js";
 import { Workload } from "../../../cli/controller/kubernetes/workload.js";
 import { KubernetesApi } from "../../support/kubernetes-api.js";
@@ -78,6 +78,23 @@ it("the controller records that the cluster has formed, and keeps the ConfigMap'
     expect((await workload.read()).hasFormed).toBe(hasFormed);
   }
   expect(objects[path]).toEqual({ ...empty, data: { formed: "true" } });
+});
+
+it("the controller goes on if its ConfigMap was deleted, but not if it only failed to read it", async () => {
+  const set = {
+    metadata: metadata("db", { annotations: { "covey/bootstrap-config-map": "db-bootstrap" } }),
+    spec: { replicas: 3, selector: {} },
+    status: {},
+  };
+  const read = (status: number) => {
+    const ask = async (_method: string, path: string): Promise<object> => {
+      if (path.includes("/configmaps/")) throw new ApiError(status, "refused");
+      return path.endsWith("/statefulsets/db") ? set : { items: [] };
+    };
+    return new Workload({ ask }, "shop", "db").read();
+  };
+  expect(await read(404)).toMatchObject({ replicas: 3, hasFormed: undefined });
+  await expect(read(500)).rejects.toThrow("refused");
 });
 
 it("state saved in the controller's Lease passes to the next holder, and the former one cannot update it", async () => {
