@@ -45,7 +45,15 @@ export class GlobalAdmin {
   async unlink(region: string, force = false): Promise<void> {
     await this.#regions.links.remove(region, () => force || this.#refuseIfUsed(region));
     await this.#regions.options.group.untilEverywhere();
-    if (force) for (const { name } of this.#tablesIn(region)) await this.remove(name, region);
+    if (!force) return;
+    for (const { name } of this.#tablesIn(region)) {
+      try {
+        await this.remove(name, region);
+      } catch (error) {
+        // The table may have been deleted meanwhile, or a third region may have removed the replica first.
+        if (this.#tablesIn(region).some((table) => table.name === name)) throw error;
+      }
+    }
   }
 
   /** Resolves to the round trip in milliseconds, if this node reaches the region and is accepted there. `link` need not be stored. */

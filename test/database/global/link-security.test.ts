@@ -160,6 +160,21 @@ it("a forced unlink lets a deletion finish that was waiting for that region (G21
   await runUntil(regions.clock, () => tableIn(regions, US) === undefined);
 });
 
+it("a forced unlink succeeds if a replica is already gone, and fails if one stays (G21)", async () => {
+  const regions = await withReplica();
+  const admin = regions.admin(US);
+  const remove = admin.remove.bind(admin);
+  vi.spyOn(admin, "remove")
+    .mockRejectedValueOnce(new Error("no majority"))
+    .mockImplementationOnce(async (...args) => {
+      await remove(...args);
+      await remove(...args);
+    });
+  await expect(admin.unlink(EU, true)).rejects.toThrow("no majority");
+  await admin.unlink(EU, true);
+  expect(admin.status().flatMap(({ replicas }) => replicas)).toEqual([]);
+});
+
 it("a table is sent only over a link that names it, even if the other region would take it", async () => {
   const regions = await withTable();
   await regions.admin(US).link({ ...LINK, tables: ["app-*"] });
