@@ -15,8 +15,7 @@ export function keptHints(
     for (const peer of replicasOf(consensus.configuration)) {
       const applied = appliedBy(peer, partition);
       if (peer === self || applied === Infinity) continue;
-      const { commitIndex, lastIndex } = consensus;
-      const more = log.hintsAfter(applied, commitIndex, lastIndex);
+      const more = log.hintsAfter(applied, consensus.commitIndex);
       const { entries, bytes } = hints.get(peer) ?? { entries: 0, bytes: 0 };
       hints.set(peer, { entries: entries + more.entries, bytes: bytes + more.bytes });
     }

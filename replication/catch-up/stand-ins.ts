@@ -17,7 +17,7 @@ import { votersOf, type Configuration } from "../../ring/configuration.js";
 import { standInsOf } from "../../ring/stand-ins.js";
 import type { Mutation, Row } from "../../storage/store.js";
 import type { Hints, LogRetention } from "../log/log-retention.js";
-import { pagesOf } from "../log/pages.js";
+import { entriesPerScan, pagesOf } from "../log/pages.js";
 import type { CatchUpRequest, HintRequest, HintsReply, LogEntry } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
 import { isReplica } from "../consensus/quorum.js";
@@ -288,7 +288,7 @@ export class StandIns {
     const range = {
       gte: hintKey({ ...kept, index: fromIndex }),
       lt: hintKey({ ...kept, index: kept.lastIndex + 1 }),
-      limit: ROWS_PER_BATCH,
+      limit: entriesPerScan(kept.lastIndex - kept.firstIndex + 1, kept.bytes, ROWS_PER_BATCH),
     };
     const entries: LogEntry[] = [];
     let bytes = 0;

@@ -153,7 +153,7 @@ export class TransferSource {
   #isOverdue({ startMs }: OutgoingTransfer, appliedIndex: LogIndex): boolean {
     const { background, clock, settings } = this.#context;
     const { log, consensus } = this.#replica;
-    const { bytes } = log.hintsAfter(appliedIndex, consensus.commitIndex, consensus.lastIndex);
+    const { bytes } = log.hintsAfter(appliedIndex, consensus.commitIndex);
     const ageMs = clock.monotonicMs() - startMs;
     const used = Math.max(bytes / settings.hintBytesMax, ageMs / settings.hintWindowMs);
     return background.isYielding && used > YIELDING_SHARE;

@@ -21,6 +21,7 @@ import { BATCH_BYTES_MAX } from "../message-limits.js";
 import type { LogEntry } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
 import type { OperationTable } from "./operation-table.js";
+import { entriesPerScan } from "./pages.js";
 import type { KnownOperation } from "./recent-operations.js";
 import {
   decodeLogEntry,
@@ -89,6 +90,7 @@ export class LogRetention {
   readonly #context: NodeContext;
   readonly #family: Family;
   readonly #startedMs: number;
+  readonly #lastIndex: () => LogIndex;
   /** The lowest index still on disk. */
   #firstIndex: LogIndex;
   #bytes: number;
@@ -102,10 +104,17 @@ export class LogRetention {
   /** The first entry that some replica has not applied, and its timestamp once it has been read. */
   #oldestHint: { readonly index: LogIndex; timeMs: number | undefined } | undefined;
 
-  constructor(options: { context: NodeContext; family: Family; firstIndex: LogIndex; bytes: number }) {
+  constructor(options: {
+    context: NodeContext;
+    family: Family;
+    firstIndex: LogIndex;
+    lastIndex: () => LogIndex;
+    bytes: number;
+  }) {
     this.#context = options.context;
     this.#family = options.family;
     this.#firstIndex = options.firstIndex;
+    this.#lastIndex = options.lastIndex;
     this.#bytes = options.bytes;
     this.#startedMs = options.context.clock.monotonicMs();
   }
@@ -125,9 +134,9 @@ export class LogRetention {
   }
 
   /** Returns the number and size of the committed entries kept for a replica that has applied up to `appliedIndex`. */
-  hintsAfter(appliedIndex: LogIndex, commitIndex: LogIndex, lastIndex: LogIndex): Hints {
+  hintsAfter(appliedIndex: LogIndex, commitIndex: LogIndex): Hints {
     const entries = Math.max(0, commitIndex - Math.max(appliedIndex, this.#firstIndex - 1));
-    const count = lastIndex - this.#firstIndex + 1;
+    const count = this.#lastIndex() - this.#firstIndex + 1;
     return { entries, bytes: count > 0 ? Math.round((this.#bytes * entries) / count) : 0 };
   }
 
@@ -136,7 +145,8 @@ export class LogRetention {
    */
   async read(fromIndex: LogIndex): Promise<{ entries: LogEntry[]; trimmed: boolean }> {
     if (fromIndex < this.#firstIndex) return { entries: [], trimmed: true };
-    const range = { gte: logKey(fromIndex), lt: LOG_END, limit: READ_COUNT_MAX };
+    const limit = entriesPerScan(this.#lastIndex() - this.#firstIndex + 1, this.#bytes, READ_COUNT_MAX);
+    const range = { gte: logKey(fromIndex), lt: LOG_END, limit };
     const rows = await this.#context.store.scan(this.#family, range);
     const entries: LogEntry[] = [];
     let bytes = 0;

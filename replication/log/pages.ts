@@ -1,6 +1,7 @@
 /** Paged scans, for ranges that may be too large to read in one go. */
 import { keyAfter } from "../../core/bytes.js";
 import type { Family, Range, Reader, Row } from "../../storage/store.js";
+import { BATCH_BYTES_MAX } from "../message-limits.js";
 
 /** Yields the rows in ascending order, at most `limit` at a time. No page is empty. */
 export async function* pagesOf(
@@ -14,4 +15,13 @@ export async function* pagesOf(
     if (rows.length < limit) return;
     from = keyAfter(rows.at(-1)!.key);
   }
+}
+
+/**
+ * Returns how many log entries to scan for one chunk, if `count` entries take `bytes`. The store limits a scan only by rows,
+ * so a fixed number of large entries would read the whole log again for each chunk.
+ */
+export function entriesPerScan(count: number, bytes: number, countMax: number): number {
+  if (bytes <= BATCH_BYTES_MAX) return countMax;
+  return Math.min(countMax, Math.max(1, Math.floor((count * BATCH_BYTES_MAX) / bytes)));
 }

@@ -115,6 +115,7 @@ export class PartitionReplica {
     });
     this.#positions = new Positions(this.consensus);
     this.log = new LogRetention({
+      lastIndex: () => this.consensus.lastIndex,
       context,
       family,
       firstIndex: restored.firstIndex,

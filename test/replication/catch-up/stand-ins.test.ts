@@ -1,12 +1,15 @@
 /** A four-node cluster with one partition on n1, n2 and n3, which leaves n4 as the stand-in. */
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { BATCH_BYTES_MAX } from "../../../replication/message-limits.js";
 import type { HintsReply, PartitionMessage } from "../../../replication/messages.js";
 import { hintOf, HINTS_END, HINTS_START } from "../../../replication/log/records.js";
 import { DEFAULT_REPLICA_SETTINGS } from "../../../replication/consensus/replica-settings.js";
 import type { ReplicationSettings } from "../../../replication/settings.js";
+import type { Row } from "../../../storage/store.js";
 import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
 import type { ReplicaNode } from "../../simulator/log/replica-node.js";
 import { decodeRead, encodeCommand, encodeRead } from "../../simulator/log/register-machine.js";
+import { MemoryStore } from "../../support/memory-store.js";
 import { World } from "../../simulator/world/world.js";
 
 const SETTINGS: Partial<ReplicationSettings> = {
@@ -80,6 +83,25 @@ describe("a node that keeps hints (missed log entries) for a replica that is dow
     await scene.put(3, 200);
     await scene.pass(2_500);
     expect(scene.kept).toBe(13);
+  });
+
+  it("fetches and delivers large entries without a read of the whole log for each", async () => {
+    const scene = new Scene({ standInAfterMs: 20_000 });
+    await scene.missTen();
+    const [first, second, third] = scene.nodes;
+    const key = "k".repeat(200_000);
+    for (let value = 1; value <= 60; value++)
+      await scene.world.within(8_000, first.driver.write(0, encodeCommand({ kind: "put", key, value }), {}));
+    const scan = vi.spyOn(MemoryStore.prototype, "scan");
+    onTestFinished(() => scan.mockRestore());
+    await scene.pass(25_000);
+    for (const node of [first, second]) node.crash({ powerCut: false });
+    await scene.cluster.startNode(third);
+    await scene.pass(40_000);
+    expect(await scene.read(third, key)).toBe(60);
+    const pages = await Promise.all(scan.mock.results.map(({ value }) => value as Promise<Row[]>));
+    const bytes = pages.map((rows) => rows.reduce((sum, { value }) => sum + value.length, 0));
+    expect(Math.max(...bytes)).toBeLessThan(1.5 * BATCH_BYTES_MAX);
   });
 
   it("stores nothing while the replica has been down for only a short time", async () => {
