@@ -76,12 +76,12 @@ export function registerBackupMetrics(
   );
   gauge(
     "covey_backup_jobs_running",
-    "Backups, restores, imports, exports and verifications in progress, by kind.",
+    "Backups, restores, imports, bulk loads, exports and verifications in progress, by kind.",
     () => byKind(status.running()),
   );
   gauge(
     "covey_backup_jobs_failed",
-    "Backups, restores, imports, exports and verifications that failed in the last 24 hours, by kind.",
+    "Backups, restores, imports, bulk loads, exports and verifications that failed in the last 24 hours, by kind.",
     () => byKind(status.failures()),
   );
   gauge(
