@@ -6,7 +6,11 @@ const POLL_MS = 100;
 
 /** Sums all series of a metric, or only those containing `label`. Returns 0 if the node does not report it yet. */
 export async function metricOf(admin: string, name: string, label: string = ""): Promise<number> {
-  const text = await (await adminPage(`${admin}/metrics`)).text();
+  return sumOf(await (await adminPage(`${admin}/metrics`)).text(), name, label);
+}
+
+/** Like `metricOf`, but for a page of metrics that was already fetched. */
+export function sumOf(text: string, name: string, label: string = ""): number {
   let sum = 0;
   for (const line of text.split("\n")) {
     const [series = "", value = ""] = line.split(/ (?=[^ ]+$)/);

@@ -27,6 +27,8 @@ export interface Region {
   readonly http: readonly string[];
   readonly secretFile: string;
   readonly db: DynamoDB;
+  /** Counts the attempts of `db` that failed, by operation and error. Most are retried. */
+  readonly failures: Readonly<Record<string, number>>;
 }
 
 export async function startRegion(network: Network, name: string, partitions: number): Promise<Region> {
@@ -42,6 +44,7 @@ export async function startRegion(network: Network, name: string, partitions: nu
   const members = names.slice(0, MEMBERS);
   const http = await Promise.all(members.map((member) => cluster.localUrl(member, "http")));
   const admin = members.map((member) => cluster.admin(member));
+  const db = balancedClient(http, access);
   return {
     name,
     cluster,
@@ -50,6 +53,22 @@ export async function startRegion(network: Network, name: string, partitions: nu
     admin,
     http,
     secretFile,
-    db: balancedClient(http, access),
+    db,
+    failures: countFailures(db),
   };
+}
+
+function countFailures(db: DynamoDB): Region["failures"] {
+  const failures: Record<string, number> = {};
+  db.middlewareStack.add(
+    (next, { commandName = "" }) =>
+      (args) =>
+        next(args).catch((error: NodeJS.ErrnoException) => {
+          const key = `${commandName.replace(/Command$/, "")} ${error.code ?? error.name}`;
+          failures[key] = (failures[key] ?? 0) + 1;
+          throw error;
+        }),
+    { step: "finalizeRequest", priority: "low" },
+  );
+  return failures;
 }

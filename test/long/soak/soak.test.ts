@@ -4,6 +4,7 @@
  * changes run at the same time. ../README.md lists the parameters and the limits.
  */
 import { writeFileSync } from "node:fs";
+import { setTimeout as delay } from "node:timers/promises";
 import { expect, it, onTestFinished } from "vitest";
 import { SeededRandom } from "../../../core/random.js";
 import { CLIENT_HOST } from "../../chaos/cluster/cluster.js";
@@ -18,29 +19,23 @@ import { Program } from "../../end-to-end/support/program.js";
 import { eventually } from "../../end-to-end/support/waiting.js";
 import { SEED } from "../../harness/mode.js";
 import { needs } from "../../harness/requirements.js";
+import { adminPage } from "../../support/admin-page.js";
 import { MAIN } from "../../support/local-nodes.js";
 import { Network } from "../../support/network/network.js";
 import { addReplica, Documents, DOCUMENTS } from "../workloads/documents.js";
 import { Ledger, LEDGER } from "../workloads/ledger.js";
 import { say } from "../workloads/say.js";
 import { injectFaults } from "./faults.js";
+import { GAUGES } from "./gauges.js";
 import { operate, PARTITIONS_MAX } from "./operator.js";
 import { startRegion, type Region } from "./region.js";
-import { GAUGES, medians, plot, type Point } from "./trends.js";
+import { medians, plot, type Point } from "./trends.js";
 
 const MINUTES = Number(process.env["TEST_MINUTES"] ?? 90);
 const SAMPLE_MS = 10_000;
 const P99 = "p99 of each second between faults, ms";
-/**
- * How much higher the last third of a run may be than the middle one. Streams keep every change for a day, so the data
- * grows steadily. The disk's limit therefore catches only growth that is faster than linear.
- */
-const GROWTH_MAX: Readonly<Record<string, number>> = {
-  "resident memory, MiB": 1.15,
-  "open files": 1.15,
-  "disk space, MiB": 5 / 3,
-  [P99]: 1.5,
-};
+/** How much higher p99 may be in the last third of a run than in the middle one. */
+const P99_GROWTH_MAX = 1.5;
 /** In a shorter run, the middle third is still warming up. */
 const TREND_MINUTES_MIN = 60;
 
@@ -65,18 +60,13 @@ it(
     await Promise.all(writers.map((writer) => writer.more(20)));
 
     const fromMs = Date.now();
-    const panels = new Map(Object.keys(GAUGES).map((name) => [name, regions.map((): Point[] => [])]));
-    const sampling = setInterval(() => {
-      for (const [name, read] of Object.entries(GAUGES))
-        regions.forEach(({ cluster, members }, i) =>
-          panels.get(name)![i]!.push([Date.now(), read(cluster.host(members[0]!))]),
-        );
-    }, SAMPLE_MS);
     const faults: InjectedFault[] = [];
     const signal = AbortSignal.timeout(MINUTES * 60_000);
-    await Promise.all([injectFaults(regions, faults, signal), operate(regions, ledger, signal)]).finally(() =>
-      clearInterval(sampling),
-    );
+    const [panels] = await Promise.all([
+      sample(regions, signal),
+      injectFaults(regions, faults, signal),
+      operate(regions, ledger, signal),
+    ]);
     const toMs = Date.now();
 
     for (const { cluster, members } of regions)
@@ -103,12 +93,13 @@ it(
     );
     checkTrends(panels);
 
-    for (const [i, { name, cluster, members, db }] of regions.entries()) {
+    for (const [i, { name, cluster, members, db, failures }] of regions.entries()) {
       const { seconds, reasons, verdict = [], violation } = reports[i]!;
       const succeeded = seconds.reduce((sum, { ok }) => sum + ok, 0);
       say(
         `${name}: ${succeeded} requests succeeded, and these did not: ${JSON.stringify(reasons)}\n${verdict.join("\n")}`,
       );
+      say(`${name}: these attempts of the other clients failed: ${JSON.stringify(failures)}`);
       expect(violation).toBeUndefined();
       say(await eventually(() => ledger.check(db)));
       say((await checkAtRest(cluster, members, PARTITIONS_MAX)).join("\n"));
@@ -141,6 +132,23 @@ async function startRegions(): Promise<[Region, Region]> {
   return [us, eu];
 }
 
+/** Reads the gauges of each region's first node until `signal` aborts. Resolves to each gauge's points, by region. */
+async function sample(regions: readonly Region[], signal: AbortSignal): Promise<Map<string, Point[][]>> {
+  const panels = new Map(Object.keys(GAUGES).map((name) => [name, regions.map((): Point[] => [])]));
+  for (; !signal.aborted; await delay(SAMPLE_MS))
+    for (const [i, { cluster, members, admin }] of regions.entries()) {
+      // Retry, because a fault may have frozen the node.
+      const metrics = await eventually(async () => {
+        const page = await adminPage(`${admin[0]}/metrics`);
+        expect(page.status).toBe(200);
+        return await page.text();
+      });
+      for (const [name, { read }] of Object.entries(GAUGES))
+        panels.get(name)![i]!.push([Date.now(), read(cluster.host(members[0]!), metrics)]);
+    }
+  return panels;
+}
+
 function calmLatencies(
   { seconds }: LoadReport,
   faults: readonly InjectedFault[],
@@ -162,7 +170,7 @@ function checkTrends(panels: ReadonlyMap<string, readonly Point[][]>): void {
     for (const points of lines) {
       const thirds = medians(points, 3).map(([, value]) => value);
       say(`${name}, in each third of the run: ${thirds.map(Math.round).join(", ")}`);
-      if (MINUTES >= TREND_MINUTES_MIN)
-        expect.soft(thirds[2]! / thirds[1]!, name).toBeLessThan(GROWTH_MAX[name]!);
+      const limit = name === P99 ? P99_GROWTH_MAX * thirds[1]! : GAUGES[name]!.limit(thirds[1]!);
+      if (MINUTES >= TREND_MINUTES_MIN) expect.soft(thirds[2]!, name).toBeLessThan(limit);
     }
 }

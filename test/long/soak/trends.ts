@@ -1,22 +1,8 @@
-/** Measures and plots a node's memory, open files and disk space. */
-import { readdirSync, readFileSync, statfsSync } from "node:fs";
-import type { Host } from "../../chaos/cluster/host.js";
-
-const MEBIBYTE = 1024 * 1024;
+/** Smooths and plots values over time. */
 const COLORS = ["#2f6fed", "#d9822b"];
 const PANEL = { width: 380, height: 130, left: 50, top: 50 };
 
 export type Point = readonly [atMs: number, value: number];
-
-export const GAUGES = {
-  "resident memory, MiB": ({ pid }: Host) =>
-    Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))![1]) / 1024,
-  "open files": ({ pid }: Host) => readdirSync(`/proc/${pid}/fd`).length,
-  "disk space, MiB": ({ disk }: Host) => {
-    const { blocks, bfree, bsize } = statfsSync(disk.path);
-    return ((blocks - bfree) * bsize) / MEBIBYTE;
-  },
-};
 
 /** Cuts the points into `count` equal parts, and returns the middle time and the median value of each. */
 export function medians(points: readonly Point[], count: number): Point[] {
@@ -30,7 +16,7 @@ export function medians(points: readonly Point[], count: number): Point[] {
   });
 }
 
-/** Returns an SVG with up to four panels. Each has a line for every name. */
+/** Returns an SVG with two columns of panels. Each has a line for every name. */
 export function plot(
   panels: ReadonlyMap<string, readonly (readonly Point[])[]>,
   names: readonly string[],
@@ -51,7 +37,7 @@ ${lines.map((points, line) => `<polyline points="${points.map(place).join(" ")}"
   const legend = names.map(
     (name, i) => `<text x="${left + 100 * i}" y="18" fill="${COLORS[i]}">${name}</text>`,
   );
-  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${2 * (width + left) + 20} ${2 * (height + top) + 25}" font-family="sans-serif" font-size="12">
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${2 * (width + left) + 20} ${Math.ceil(panels.size / 2) * (height + top) + 25}" font-family="sans-serif" font-size="12">
 <rect width="100%" height="100%" fill="#fff"/>${legend.join("")}
 ${drawn.join("\n")}
 </svg>

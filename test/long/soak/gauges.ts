@@ -1,0 +1,54 @@
+/** What the soak test measures on a node, and how much each value may grow. */
+import { readdirSync, readFileSync, statfsSync, statSync } from "node:fs";
+import { join } from "node:path";
+import type { Host } from "../../chaos/cluster/host.js";
+import { sumOf } from "../../end-to-end/support/metrics.js";
+
+const MEBIBYTE = 1024 * 1024;
+const BACKLOGS = ["log", "outbox", "backup_backlog", "stand_in_hints"];
+
+interface Gauge {
+  /** `metrics` is the text of the node's /metrics. */
+  readonly read: (host: Host, metrics: string) => number;
+  /** Returns the limit for the last third of a run, given the value in the middle third. */
+  readonly limit: (middle: number) => number;
+}
+
+export const GAUGES: Readonly<Record<string, Gauge>> = {
+  "resident memory, MiB": {
+    read: ({ pid }) =>
+      Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))![1]) / 1024,
+    limit: (middle) => 1.15 * middle,
+  },
+  "open files": {
+    read: ({ pid }) => readdirSync(`/proc/${pid}/fd`).length,
+    limit: (middle) => 1.15 * middle,
+  },
+  // Streams keep every change for a day, so this may grow linearly. The next two are the parts that must stay flat.
+  "disk space, MiB": { read: (host) => usedBytes(host) / MEBIBYTE, limit: (middle) => (5 / 3) * middle },
+  "disk space outside RocksDB's live files, MiB": {
+    read: (host, metrics) =>
+      (usedBytes(host) - sumOf(metrics, "covey_store_table_file_bytes") - writeAheadBytes(host)) / MEBIBYTE,
+    limit: (middle) => middle + 8,
+  },
+  "replicated logs, hints and backlogs, MiB": {
+    read: (_, metrics) =>
+      BACKLOGS.reduce((sum, name) => sum + sumOf(metrics, `covey_${name}_bytes`), 0) / MEBIBYTE,
+    limit: (middle) => middle + 4,
+  },
+};
+
+function usedBytes({ disk }: Host): number {
+  const { blocks, bfree, bsize } = statfsSync(disk.path);
+  return (blocks - bfree) * bsize;
+}
+
+function writeAheadBytes({ disk }: Host): number {
+  const folder = join(disk.path, "data/store/rocksdb");
+  return readdirSync(folder)
+    .filter((name) => name.endsWith(".log"))
+    .reduce(
+      (sum, name) => sum + 512 * (statSync(join(folder, name), { throwIfNoEntry: false })?.blocks ?? 0),
+      0,
+    );
+}
