@@ -102,7 +102,10 @@ it(
       ledger.checkRestore(upgraded).then(say),
     );
     await install(MAIN, "upgraded again");
-    const [copiedSecond, copy] = [await untilRestorable(db, LEDGER), copyStore()];
+    const copiedSecond = await untilRestorable(db, LEDGER);
+    // A round stores its head after it has moved the window, so wait for one more.
+    await untilRestorable(db, LEDGER);
+    const copy = copyStore();
     await step("the upgrade is finished", () => covey("upgrade finish --yes"));
     expect(await covey("upgrade status")).toContain(`All nodes run Covey ${VERSION}, at cluster version 2`);
     await step("the partitions split", async () =>

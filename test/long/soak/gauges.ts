@@ -28,7 +28,7 @@ export const GAUGES: Readonly<Record<string, Gauge>> = {
   "disk space, MiB": { read: (host) => usedBytes(host) / MEBIBYTE, limit: (middle) => (5 / 3) * middle },
   "disk space outside RocksDB's live files, MiB": {
     read: (host, metrics) =>
-      (usedBytes(host) - sumOf(metrics, "covey_store_table_file_bytes") - writeAheadBytes(host)) / MEBIBYTE,
+      (usedBytes(host) - sumOf(metrics, "covey_store_table_file_bytes") - rocksLogBytes(host)) / MEBIBYTE,
     limit: (middle) => middle + 8,
   },
   "replicated logs, hints and backlogs, MiB": {
@@ -43,10 +43,11 @@ function usedBytes({ disk }: Host): number {
   return (blocks - bfree) * bsize;
 }
 
-function writeAheadBytes({ disk }: Host): number {
+/** Returns the size of RocksDB's write-ahead log and info log. Both grow up to a limit and then start over. */
+function rocksLogBytes({ disk }: Host): number {
   const folder = join(disk.path, "data/store/rocksdb");
   return readdirSync(folder)
-    .filter((name) => name.endsWith(".log"))
+    .filter((name) => name.endsWith(".log") || name === "LOG")
     .reduce(
       (sum, name) => sum + 512 * (statSync(join(folder, name), { throwIfNoEntry: false })?.blocks ?? 0),
       0,

@@ -32,6 +32,8 @@ import { startRegion, type Region } from "./region.js";
 import { medians, plot, type Point } from "./trends.js";
 
 const MINUTES = Number(process.env["TEST_MINUTES"] ?? 90);
+/** Each transaction adds 16 KB to the ledger's stream, so this limits it to about 300 MB on a node. */
+const LEDGER_PAUSE_MS = 500;
 const SAMPLE_MS = 10_000;
 const P99 = "p99 of each second between faults, ms";
 /** How much higher p99 may be in the last third of a run than in the middle one. */
@@ -56,7 +58,10 @@ it(
         Load.start(cluster, members, { pauseFactor: 15, sinkFlags: ["--cluster-secret-file", secretFile] }),
       ),
     );
-    const writers = [ledger.startTransactions(), ...regions.map(({ db }) => documents.startWriter(db))];
+    const writers = [
+      ledger.startTransactions(LEDGER_PAUSE_MS),
+      ...regions.map(({ db }) => documents.startWriter(db)),
+    ];
     await Promise.all(writers.map((writer) => writer.more(20)));
 
     const fromMs = Date.now();
@@ -82,15 +87,7 @@ it(
       P99,
       reports.map((report) => medians(calmLatencies(report, faults, fromMs, toMs), MINUTES)),
     );
-    writeFileSync(
-      "soak.svg",
-      plot(
-        panels,
-        regions.map(({ name }) => name),
-        fromMs,
-        toMs,
-      ),
-    );
+    writePlot(panels, regions);
     checkTrends(panels);
 
     for (const [i, { name, cluster, members, db, failures }] of regions.entries()) {
@@ -132,10 +129,10 @@ async function startRegions(): Promise<[Region, Region]> {
   return [us, eu];
 }
 
-/** Reads the gauges of each region's first node until `signal` aborts. Resolves to each gauge's points, by region. */
+/** Reads the gauges of each region's first node and updates the plot, until `signal` aborts. Resolves to each gauge's points, by region. */
 async function sample(regions: readonly Region[], signal: AbortSignal): Promise<Map<string, Point[][]>> {
   const panels = new Map(Object.keys(GAUGES).map((name) => [name, regions.map((): Point[] => [])]));
-  for (; !signal.aborted; await delay(SAMPLE_MS))
+  for (; !signal.aborted; await delay(SAMPLE_MS)) {
     for (const [i, { cluster, members, admin }] of regions.entries()) {
       // Retry, because a fault may have frozen the node.
       const metrics = await eventually(async () => {
@@ -146,7 +143,14 @@ async function sample(regions: readonly Region[], signal: AbortSignal): Promise<
       for (const [name, { read }] of Object.entries(GAUGES))
         panels.get(name)![i]!.push([Date.now(), read(cluster.host(members[0]!), metrics)]);
     }
+    writePlot(panels, regions);
+  }
   return panels;
+}
+
+function writePlot(panels: ReadonlyMap<string, readonly Point[][]>, regions: readonly Region[]): void {
+  const names = regions.map(({ name }) => name);
+  writeFileSync("soak.svg", plot(panels, names));
 }
 
 function calmLatencies(

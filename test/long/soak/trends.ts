@@ -20,9 +20,9 @@ export function medians(points: readonly Point[], count: number): Point[] {
 export function plot(
   panels: ReadonlyMap<string, readonly (readonly Point[])[]>,
   names: readonly string[],
-  fromMs: number,
-  toMs: number,
 ): string {
+  const times = [...panels.values()].flat(2).map(([atMs]) => atMs);
+  const [fromMs, toMs] = [Math.min(...times), Math.max(...times)];
   const { width, height, left, top } = PANEL;
   const drawn = [...panels].map(([title, lines], i) => {
     const most = Math.max(...lines.flat().map(([, value]) => value));

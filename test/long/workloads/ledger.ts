@@ -63,8 +63,10 @@ export class Ledger {
     });
   }
 
-  startTransactions(): Writer {
-    return new Writer(CLIENTS.map((client) => (token) => this.#transact(client, token)));
+  startTransactions(pauseMs = PAUSE_MS): Writer {
+    return new Writer(
+      CLIENTS.map((client) => (token) => delay(pauseMs).then(() => this.#transact(client, token))),
+    );
   }
 
   /** Checks the table, its index and its statistics after the transactions have stopped. `db` may be another region. Resolves to a summary. */
@@ -116,7 +118,6 @@ export class Ledger {
 
   /** After an error, the writer calls this again with the same token. */
   async #transact(client: number, ClientRequestToken: string): Promise<void> {
-    await delay(PAUSE_MS);
     const turn = this.#counts[client]!;
     const { incremented, put, deleted } = this.#changesOf(client, turn);
     const add = { UpdateExpression: "ADD n :one", ExpressionAttributeValues: { ":one": { N: "1" } } };
