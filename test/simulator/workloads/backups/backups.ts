@@ -138,7 +138,13 @@ class Backups implements Workload {
       );
     await switchAll(true);
     const second = await run.retry("the clocks are read", () =>
-      onAnyNode(this.#context, random, ({ database }) => database.backup.archiver.rounds.nextSecond()),
+      onAnyNode(this.#context, random, async ({ database }) => {
+        const { rounds } = database.backup.archiver;
+        const next = await rounds.nextSecond();
+        // Cluster time may still be ahead (B4). When it falls back, rounds reach this second only if it was marked.
+        if (run.has("wrongClocks")) await rounds.mark(next);
+        return next;
+      }),
     );
     await Promise.all(live.map((name) => this.#checkWindow(name, second)));
     if (run.has("wrongClocks")) await operator.restoreRecent(random, live[0]!);
