@@ -5,7 +5,7 @@
  */
 import { execFile, execFileSync } from "node:child_process";
 import { symlinkSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join, relative } from "node:path";
 import manifest from "../../../package.json" with { type: "json" };
 import { IS_LONG } from "../../harness/mode.js";
 import { HAPROXY_PACKAGE } from "../../harness/requirements.js";
@@ -34,7 +34,12 @@ const HOSTS_OF: Readonly<Record<string, readonly string[]>> = {
 /** Returns what the machines get from this one, by the path at which they see it. */
 function sharedFiles(): Record<string, string> {
   const npm = execFileSync("sh", ["-c", 'realpath "$(command -v npm)"'], { encoding: "utf8" });
+  // Some builds of Node.js, such as conda-forge's, load libraries from a path relative to the program.
+  const bin = dirname(process.execPath);
+  const { sharedObjects } = process.report.getReport() as { sharedObjects: string[] };
+  const libraries = sharedObjects.filter((path) => path.startsWith(`${bin}/`));
   return {
+    ...Object.fromEntries(libraries.map((path) => [join("/usr/local/bin", relative(bin, path)), path])),
     "/opt/npm": join(npm, "../.."),
     "/usr/local/bin/node": process.execPath,
     "/opt/haproxy.deb": HAPROXY_PACKAGE,
