@@ -80,7 +80,7 @@ describe("a cluster under load", () => {
 
     await until("enough requests have succeeded", () => stats.successes > 500);
     await load.stop();
-    console.log(`${stats.table()}\nreasons: ${JSON.stringify(Object.fromEntries(stats.reasons))}`);
+    console.log(stats.table());
     expect(stats.errorRate).toBeLessThan(0.1);
     console.log(await load.check());
   }, 900_000);

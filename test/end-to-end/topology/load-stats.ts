@@ -53,16 +53,17 @@ export class LoadStats {
     return (this.#ended.length - this.successes) / Math.max(1, this.#ended.length);
   }
 
-  /** Returns a table with a row per step and a total row. */
+  /** Returns a table with a row per step and a total row, followed by the reasons why attempts failed. */
   table(): string {
     const nowMs = performance.now();
     const rows = this.#steps.map(({ name, fromMs }, i) =>
       this.#row(name, fromMs, this.#steps[i + 1]?.fromMs ?? nowMs),
     );
     const all = this.#row("all", this.#steps[0]?.fromMs ?? nowMs, nowMs);
-    return [COLUMNS, COLUMNS.map(() => "---"), ...rows, all]
+    const table = [COLUMNS, COLUMNS.map(() => "---"), ...rows, all]
       .map((row) => `| ${row.join(" | ")} |`)
       .join("\n");
+    return `${table}\nreasons: ${JSON.stringify(Object.fromEntries(this.reasons))}`;
   }
 
   #row(name: string, fromMs: number, toMs: number): string[] {

@@ -47,7 +47,7 @@ it("a cluster under load loses no write while its partitions are split twice, ev
   const before = stats.successes;
   await until("the children have served requests", () => stats.successes > before + 500);
   await load.stop();
-  console.log(`${stats.table()}\nreasons: ${JSON.stringify(Object.fromEntries(stats.reasons))}`);
+  console.log(stats.table());
   expect(stats.errorRate).toBeLessThan(0.1);
 
   // The children's last writes are only in the journal.
