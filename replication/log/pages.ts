@@ -18,8 +18,8 @@ export async function* pagesOf(
 }
 
 /**
- * Returns how many log entries to scan for one chunk, if `count` entries take `bytes`. The store limits a scan only by rows,
- * so a fixed number of large entries would read the whole log again for each chunk.
+ * Returns how many log entries to scan at once, based on their average size (`bytes / count`). The store limits scans by rows,
+ * not bytes, so with large entries a fixed limit would reread the whole log for every chunk.
  */
 export function entriesPerScan(count: number, bytes: number, countMax: number): number {
   if (bytes <= BATCH_BYTES_MAX) return countMax;

@@ -103,7 +103,7 @@ it(
     );
     await install(MAIN, "upgraded again");
     const copiedSecond = await untilRestorable(db, LEDGER);
-    // A round stores its head after it has moved the window, so wait for one more.
+    // A time is reported as restorable just before the bucket records it, so wait for one more archive round.
     await untilRestorable(db, LEDGER);
     const copy = copyStore();
     await step("the upgrade is finished", () => covey("upgrade finish --yes"));

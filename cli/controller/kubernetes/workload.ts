@@ -62,7 +62,7 @@ export interface WorkloadView extends Pods {
   readonly annotations: Readonly<Record<string, string>>;
   /** The IP addresses of the pods that are ready. */
   readonly readyHosts: readonly string[];
-  /** Holds `hasFormed`. Undefined if it was deleted, or if the StatefulSet names none, as in the chart of release 0.1.0. */
+  /** The ConfigMap that stores `hasFormed`. Undefined if it was deleted, or if none is configured (as in the 0.1.0 chart). */
   readonly configMap?: z.infer<typeof configMapSchema> | undefined;
 }
 

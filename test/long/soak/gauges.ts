@@ -8,7 +8,7 @@ const MEBIBYTE = 1024 * 1024;
 const BACKLOGS = ["log", "outbox", "backup_backlog", "stand_in_hints"];
 
 interface Gauge {
-  /** `metrics` is the text of the node's /metrics. */
+  /** `metrics` is the response body from the node's /metrics endpoint. */
   readonly read: (host: Host, metrics: string) => number;
   /** Returns the limit for the last third of a run, given the value in the middle third. */
   readonly limit: (middle: number) => number;
@@ -24,7 +24,7 @@ export const GAUGES: Readonly<Record<string, Gauge>> = {
     read: ({ pid }) => readdirSync(`/proc/${pid}/fd`).length,
     limit: (middle) => 1.15 * middle,
   },
-  // Streams keep every change for a day, so this may grow linearly. The next two are the parts that must stay flat.
+  // Streams keep every change for a day, so total disk use may grow linearly. The next two gauges must stay flat.
   "disk space, MiB": { read: (host) => usedBytes(host) / MEBIBYTE, limit: (middle) => (5 / 3) * middle },
   "disk space outside RocksDB's live files, MiB": {
     read: (host, metrics) =>

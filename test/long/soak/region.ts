@@ -27,7 +27,7 @@ export interface Region {
   readonly http: readonly string[];
   readonly secretFile: string;
   readonly db: DynamoDB;
-  /** Counts the attempts of `db` that failed, by operation and error. Most are retried. */
+  /** Number of failed requests sent through `db`, by operation and error. Each retry counts separately. */
   readonly failures: Readonly<Record<string, number>>;
 }
 

@@ -32,7 +32,7 @@ import { startRegion, type Region } from "./region.js";
 import { medians, plot, type Point } from "./trends.js";
 
 const MINUTES = Number(process.env["TEST_MINUTES"] ?? 90);
-/** Each transaction adds 16 KB to the ledger's stream, so this limits it to about 300 MB on a node. */
+/** Pause between transactions. Each one adds 16 KB to the ledger's stream, which ends up at about 300 MB per node. */
 const LEDGER_PAUSE_MS = 500;
 const SAMPLE_MS = 10_000;
 const P99 = "p99 of each second between faults, ms";

@@ -16,7 +16,7 @@ export function medians(points: readonly Point[], count: number): Point[] {
   });
 }
 
-/** Returns an SVG with two columns of panels. Each has a line for every name. */
+/** Returns an SVG with one chart per panel, in two columns. `names` labels the lines in each chart. */
 export function plot(
   panels: ReadonlyMap<string, readonly (readonly Point[])[]>,
   names: readonly string[],

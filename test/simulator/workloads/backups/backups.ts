@@ -141,7 +141,7 @@ class Backups implements Workload {
       onAnyNode(this.#context, random, async ({ database }) => {
         const { rounds } = database.backup.archiver;
         const next = await rounds.nextSecond();
-        // Cluster time may still be ahead (B4). When it falls back, rounds reach this second only if it was marked.
+        // After a clock jump, `next` may be in the future (B4). Advance the partitions' clocks so that the next round covers it.
         if (run.has("wrongClocks")) await rounds.mark(next);
         return next;
       }),
