@@ -85,7 +85,7 @@ describe("a node that keeps hints (missed log entries) for a replica that is dow
     expect(scene.kept).toBe(13);
   });
 
-  it("fetches and delivers large entries without a read of the whole log for each", async () => {
+  it("fetches and delivers large entries without rereading the whole log", async () => {
     const scene = new Scene({ standInAfterMs: 20_000 });
     await scene.missTen();
     const [first, second, third] = scene.nodes;
@@ -101,6 +101,7 @@ describe("a node that keeps hints (missed log entries) for a replica that is dow
     expect(await scene.read(third, key)).toBe(60);
     const pages = await Promise.all(scan.mock.results.map(({ value }) => value as Promise<Row[]>));
     const bytes = pages.map((rows) => rows.reduce((sum, { value }) => sum + value.length, 0));
+    expect(Math.max(...bytes)).toBeGreaterThan(key.length);
     expect(Math.max(...bytes)).toBeLessThan(1.5 * BATCH_BYTES_MAX);
   });
 
