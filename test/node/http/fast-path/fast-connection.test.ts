@@ -187,17 +187,18 @@ describe("pipelined requests", () => {
     const client = await connected();
     client.write(rawRequest('{"id":0}'));
     await expect.poll(() => endpoint.database.calls.length).toBe(1);
-    const later = Array.from({ length: 40 }, (_, i) =>
+    // Stay below 32 pending requests, beyond which the server closes the connection.
+    const later = Array.from({ length: 30 }, (_, i) =>
       i === 0
         ? chunked('{"id":1}')
-        : rawRequest(JSON.stringify({ id: i + 1, bytes: 2_000, more: "y".repeat(9_000) })),
+        : rawRequest(JSON.stringify({ id: i + 1, bytes: 2_000, more: "y".repeat(12_000) })),
     );
     for (const request of later) {
       client.write(request);
       await turns();
     }
     finish();
-    for (let id = 0; id <= 40; id++) expect(JSON.parse((await client.respond()).text).id).toBe(id);
+    for (let id = 0; id <= 30; id++) expect(JSON.parse((await client.respond()).text).id).toBe(id);
     expect(await endpoint.handedOver()).toBe(1);
   });
 });
