@@ -74,7 +74,7 @@ export class ModelDisk {
     this.#random = new SeededRandom(seed);
     this.#file = image?.file ?? blankSectors(8 * BLOCK_BYTES);
     this.#states = [image?.database ?? { rows: new Map(), sequence: 0, salt: undefined }];
-    const salt = Buffer.from(`${seed}`.padStart(8));
+    const salt = Buffer.from(`${seed}`.padStart(8).slice(-8));
     const write = (blocks: Buffer, position: number): Promise<void> => {
       this.#writing = { blocks, position };
       return this.#begin("journal", () => {
