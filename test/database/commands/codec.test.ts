@@ -174,15 +174,17 @@ const request: fc.Arbitrary<ReadRequest> = fc.oneof(
 
 const optional = <T>(arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> =>
   fc.option(arbitrary, { nil: undefined });
+const indexUnits = fc.oneof(
+  fc.record({ indexId: derivedId, units: fc.integer({ min: 1 }) }),
+  fc.record({ indexId: derivedId, units: fc.constant(0), vectorBytes: fc.nat() }),
+);
 const result: fc.Arbitrary<WriteResult> = fc.oneof(
   fc.record({
     kind: fc.constant("written" as const),
     oldSize: optional(size),
     newSize: optional(size),
     collectionBytes: optional(fc.nat()),
-    indexUnits: fc.array(fc.record({ indexId: fc.integer({ min: 1, max: 5 }), units: fc.nat() }), {
-      maxLength: 5,
-    }),
+    indexUnits: fc.array(indexUnits, { maxLength: 5 }),
     attributes: optional(bytes),
   }),
   fc.record({
