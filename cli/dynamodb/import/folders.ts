@@ -7,6 +7,8 @@ import { INCREMENTAL } from "./detect.js";
 const SIDE_FILE =
   /(^|\/)(manifest-(files|summary)\.(json|md5|checksum)|_started|_SUCCESS)$|\.(rejects\.jsonl|checkpoint(\.new)?)$/;
 const OF_EXPORT = /^(manifest-(files|summary)\.json|_started)$/;
+/** A bulk load's report holds no items, but has a manifest like an export's. */
+const OF_REPORT = /(^|\/)AWSDynamoDB\/BulkOperation\//;
 const MANIFEST_BYTES_MAX = 32 << 20;
 
 export function isSideFile(name: string): boolean {
@@ -21,8 +23,9 @@ export function isHidden(path: string): boolean {
 /** Returns them in the order of their names. Rejects with InputError if there are none, or an export is incomplete. */
 export async function dataFilesOf<File extends InputFile>(
   folder: string,
-  files: readonly File[],
+  all: readonly File[],
 ): Promise<File[]> {
+  const files = all.filter(({ name }) => !OF_REPORT.test(name));
   const data = files.filter(({ name }) => !isSideFile(name)).sort((a, b) => (a.name < b.name ? -1 : 1));
   const marks = files.filter(({ name }) => OF_EXPORT.test(baseOf(name)));
   const exports = new Set(marks.map(({ name }) => name.slice(0, name.lastIndexOf("/") + 1)));

@@ -175,7 +175,9 @@ it("an import takes an export only if it is one, full and complete", async () =>
   const manifest = ["a", "b"].map((name) => `{"dataFileS3Key":"x/1/data/${name}.json.gz"}\n`).join("");
   const half = { "1/_started": "", "1/manifest-files.json": manifest, "1/data/b.json.gz": "b" };
   const whole = { ...half, "1/data/a.json": "" };
-  expect(await namesOf(whole)).toEqual(["1/data/a.json", "1/data/b.json.gz"]);
+  const report = { "AWSDynamoDB/BulkOperation/0:1/manifest-files.json": "{}" };
+  for (const files of [whole, { ...whole, ...report }])
+    expect(await namesOf(files)).toEqual(["1/data/a.json", "1/data/b.json.gz"]);
   for (const [message, files] of Object.entries({
     "lacks a.json.gz": half,
     "lacks b.json.gz": { ...whole, "1/data/b.json.gz": "" },
@@ -183,6 +185,7 @@ it("an import takes an export only if it is one, full and complete", async () =>
     "has 2 exports": { ...whole, "2/_started": "" },
     "c.json is not part": { ...whole, "c.json": "" },
     incremental: { ...whole, "1/manifest-summary.json": '{"exportType":"INCREMENTAL_EXPORT"}' },
+    "has no files": report,
     "no files": { "a.rejects.jsonl": "" },
   }))
     await expect(namesOf(files)).rejects.toThrow(message);
