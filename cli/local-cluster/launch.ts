@@ -80,13 +80,14 @@ async function loadSamples(regions: readonly LocalRegion[]): Promise<string> {
 function printAddresses(regions: readonly LocalRegion[], host: LauncherOutput): void {
   const firsts = regions.map(({ plans }) => plans[0]!);
   const { isSecure, region } = firsts[0]!;
-  const signIn = isSecure
-    ? "; for a link that signs you in, export the variables above and run `covey console`"
-    : "";
   for (const { plans, lines } of regions) {
     if (region !== undefined) host.line(`region ${plans[0]!.region}:`);
     for (const line of [...addressTable(plans), ...lines]) host.line(line);
-    host.line(`the console is at ${urlOf(plans[0]!, "adminPort")}/${signIn}`);
+    const admin = urlOf(plans[0]!, "adminPort");
+    const signIn = isSecure
+      ? `; for a link that signs you in, export the variables above and run \`covey console --admin ${admin}\``
+      : "";
+    host.line(`the console is at ${admin}/${signIn}`);
   }
   host.line(`to get the \`covey\` command, run here: npm pack && npm install -g ./covey-${VERSION}.tgz`);
   const credentials = isSecure ? "the credentials above" : "any credentials";

@@ -4,6 +4,7 @@ import type { AddressInfo } from "node:net";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { AdminClient } from "../../cli/admin/admin-client.js";
 import { Connection } from "../../cli/connection.js";
+import { readResponse } from "../../node/admin/api/responses.js";
 import { startAdminServer } from "../node/admin/admin-fixture.js";
 
 function clientAt(port: number): AdminClient {
@@ -24,6 +25,11 @@ it("the admin client returns the body of a failed health check, but throws on an
   expect(await client.call("liveness")).toBe("hung\n");
   expect(await client.call("readiness")).toEqual({ ready: false, reasons: ["draining"] });
   await expect(client.call("topology")).rejects.toMatchObject({ code: "ServiceUnavailable" });
+});
+
+it("a route that the node does not know is reported as a difference of releases", () => {
+  const text = JSON.stringify({ error: { code: "NotFound", message: "unknown path" } });
+  expect(() => readResponse("topology", "a:1", { status: 404, text })).toThrow("runs another release");
 });
 
 it.each([

@@ -32,6 +32,8 @@ export function readResponse<Name extends RouteName>(
   const isProbe = route.method === "GET" && route.isHealthy !== undefined;
   if (status >= 300 && !(isProbe && status === 503)) {
     const failure = errorBody.safeParse(parseJson(text)).data?.error;
+    if (failure?.code === "NotFound")
+      throw new ResponseError(`${url} does not exist; the node runs another release of Covey`, failure.code);
     const hint = status === 404 ? "; check that this is the admin port" : "";
     throw new ResponseError(failure?.message ?? `${url} replied ${status}${hint}`, failure?.code);
   }

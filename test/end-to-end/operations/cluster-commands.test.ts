@@ -77,7 +77,7 @@ it("the CLI shows the members, and decommissions one, even through that member's
   const unconfirmed = await covey(3, "decommission", "node-4");
   expect([unconfirmed.exitCode, unconfirmed.errors]).toEqual([
     1,
-    "covey: cannot ask for confirmation without a terminal: use --yes\n",
+    "covey: Commit this plan? There is no terminal to answer on: use --yes\n",
   ]);
   const { exitCode, output, errors } = await covey(3, "decommission", "node-4", "--yes");
   expect([exitCode, errors]).toEqual([0, ""]);

@@ -134,5 +134,6 @@ it("CLI commands connect over TLS with the cluster secret, or with an access key
     // This error proves that the sink was authenticated.
     expect(covey([...sink, "--ca-file", caFile], key)).rejects.toThrow("table missing does not exist"),
     expect(covey(status)).rejects.toThrow("This port uses TLS"),
+    expect(covey(status, { COVEY_TLS: "true" })).rejects.toThrow("pass the secret or the CA file"),
   ]);
 });
