@@ -50,12 +50,12 @@ async function checkExport(
     throw new InputError(`${folder} is ${INCREMENTAL}`);
   if (manifest === undefined)
     throw new InputError(`the export in ${folder} is not complete: it lacks manifest-files.json`);
+  const text = await manifestText(manifest);
+  if (text.includes('"fileProcessingStatus"'))
+    throw new InputError(`${folder} has the report of a bulk load, not an export`);
   // The user may have unpacked the files.
   const idOf = (name: string): string => baseOf(name).replace(/\.gz$/, "");
-  const listed = Array.from(
-    (await manifestText(manifest)).matchAll(/"dataFileS3Key"\s*:\s*"([^"]+)"/g),
-    (match) => match[1]!,
-  );
+  const listed = Array.from(text.matchAll(/"dataFileS3Key"\s*:\s*"([^"]+)"/g), (match) => match[1]!);
   const present = new Set(
     data.filter(({ name, bytes }) => bytes !== 0 || !name.endsWith(".gz")).map(({ name }) => idOf(name)),
   );

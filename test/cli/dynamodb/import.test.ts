@@ -186,6 +186,7 @@ it("an import takes an export only if it is one, full and complete", async () =>
     "c.json is not part": { ...whole, "c.json": "" },
     incremental: { ...whole, "1/manifest-summary.json": '{"exportType":"INCREMENTAL_EXPORT"}' },
     "has no files": report,
+    "report of a bulk load": { "manifest-files.json": '{"fileProcessingStatus":"FULLY_PROCESSED"}' },
     "no files": { "a.rejects.jsonl": "" },
   }))
     await expect(namesOf(files)).rejects.toThrow(message);
