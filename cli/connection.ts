@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { exchange, UNTRUSTED } from "../core/connections/http-request.js";
+import { exchange, UNKNOWN_AUTHORITY } from "../core/connections/http-request.js";
 import { administratorKey } from "../access/secret/administrator.js";
 import { readSecrets, type SecretSource } from "../access/secret/secret-source.js";
 import { ANY_NODE_NAME, authorityCertificates, isClusterBundle } from "../access/tls/authority.js";
@@ -207,7 +207,7 @@ export class Connection {
     // Disable connection reuse, because the node may close an idle connection just as the next request is sent.
     const options = { method, path, headers, body, agent: false, signal: AbortSignal.timeout(timeoutMs) };
     const reply = await exchange(url, { ...options, ...trust }).catch((error: NodeJS.ErrnoException) => {
-      if (UNTRUSTED.test(error.code ?? ""))
+      if (UNKNOWN_AUTHORITY.test(error.code ?? ""))
         error.message += "; pass the secret or the CA file of this cluster (see --help)";
       throw error;
     });

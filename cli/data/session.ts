@@ -2,7 +2,7 @@
 import http from "node:http";
 import https from "node:https";
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
-import { NOT_CONNECTED, UNTRUSTED } from "../../core/connections/http-request.js";
+import { NOT_CONNECTED, UNKNOWN_AUTHORITY, UNTRUSTED } from "../../core/connections/http-request.js";
 import { ApiError, hasCode, type DynamoApi, type TableDescription } from "../dynamodb/api.js";
 import { WaitTimeout } from "../dynamodb/tables.js";
 import { InputError } from "../dynamodb/values.js";
@@ -163,8 +163,9 @@ function describe(
   if (NOT_CONNECTED.test(code))
     return `cannot reach ${endpoint} (${code}); ${side ? `check ${address}` : 'start "covey dev", or pass --endpoint'}`;
   if (code === "EPROTO") return `cannot start TLS with ${endpoint}; if the port has none, use http://`;
-  if (UNTRUSTED.test(code))
+  if (UNKNOWN_AUTHORITY.test(code))
     return `cannot trust ${endpoint} (${message}); pass the output of "covey ca" as ${flag}ca-file`;
+  if (UNTRUSTED.test(code)) return `cannot trust ${endpoint} (${message})`;
   return `no valid response from ${endpoint} (${message})`;
 }
 

@@ -210,7 +210,7 @@ it("covey import and tail sign requests with an AWS profile's key for a node tha
   const covey = (line: string): string =>
     `AWS_ACCESS_KEY_ID=a AWS_SECRET_ACCESS_KEY=b covey ${line} --endpoint ${nodes.http[0]!}`;
   const signed = "--ca-file ca.pem --profile p";
-  expect((await shell.run(covey("table list"))).stderr).toContain("cannot trust");
+  expect((await shell.run(covey("table list"))).stderr).toMatch(/cannot trust .* as --ca-file/);
   expect((await shell.run(covey("table list --ca-file ca.pem"))).stderr).toContain("UnrecognizedClient");
   await shell.ok(
     covey(`table create safe --key id:S --stream keys-only --cluster-secret-file ${nodes.secretFile}`),
