@@ -113,6 +113,7 @@ describe("npm start", needs("ps"), () => {
     const endpoint = `https://${HOST}:${placement.httpPort}`;
     const cluster = startCluster(placement, "--secure", "--nodes", "1", "--sample");
     await cluster.shown(new RegExp(`^covey ready.*${endpoint}`));
+    expect(cluster.output).toContain(`covey console --admin https://${HOST}:${placement.adminPort}`);
     const exported = [...cluster.output.matchAll(/export (\w+)="(.*)"/g)].map(
       ([, name, value]) => [name!, value!] as const,
     );

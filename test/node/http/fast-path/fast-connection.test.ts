@@ -187,7 +187,7 @@ describe("pipelined requests", () => {
     const client = await connected();
     client.write(rawRequest('{"id":0}'));
     await expect.poll(() => endpoint.database.calls.length).toBe(1);
-    // Stay below 32 pending requests, beyond which the server closes the connection.
+    // The server closes a connection that has more than 32 pending requests.
     const later = Array.from({ length: 30 }, (_, i) =>
       i === 0
         ? chunked('{"id":1}')
