@@ -149,7 +149,7 @@ export class ClusterConnections {
 
   close(): void {
     this.#closed = true;
-    for (const connection of this.#connections.values()) connection.close();
+    for (const connection of this.#connections.values()) connection.close("the client is closed");
     this.#connections.clear();
   }
 
@@ -192,12 +192,12 @@ export class ClusterConnections {
     ]);
   }
 
-  /** Closes idle connections to nodes that have left the topology. */
+  /** Closes idle or unresponsive connections to addresses that are not in the topology. */
   #closeRemovedNodes(): void {
     const addresses = new Set(this.routes.nodes.map(({ address }) => address));
     for (const [address, connection] of this.#connections) {
       if (addresses.has(address) || address === this.#topologySource || connection.load) continue;
-      connection.close();
+      connection.close(`${address} has stopped responding`);
       this.#connections.delete(address);
     }
   }

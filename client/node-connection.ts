@@ -209,11 +209,11 @@ export class NodeConnection {
     }
   }
 
-  /** Fails all pending calls and closes the socket. */
-  close(): void {
+  /** Fails all pending calls with `reason`, and closes the socket. */
+  close(reason: string): void {
     if (this.#closed) return;
     this.#closed = true;
-    this.#disconnect("the client is closed");
+    this.#disconnect(reason);
   }
 
   #disconnect(reason: string): void {

@@ -81,3 +81,20 @@ it("the client replaces an established connection that has gone silent", async (
   await untilNodeIsUsed();
   expect(proxy.connections).toBeGreaterThan(1);
 });
+
+it("a request to a silent node that leaves the topology fails with that node's address", async () => {
+  const proxy = await CutProxy.start(node.address);
+  onTestFinished(() => proxy.stop());
+  advertise(proxy.address);
+  client.close();
+  const retryPolicy = { attemptsMax: 1, delayMsMin: 1, delayMsMax: 1 };
+  client = new CoveyClient({ endpoints: [seed.address], attemptTimeoutMs: 60_000, retryPolicy });
+  await untilNodeIsUsed();
+  proxy.hang();
+  advertise(seed.address);
+  let failure: unknown;
+  client.listTables({}, { timeoutMs: 60_000 }).catch((error: unknown) => (failure = error));
+  // A timeout makes the client suspect the node and refresh the topology.
+  while (failure === undefined) await Promise.allSettled([client.listTables({}, { timeoutMs: 300 })]);
+  expect(failure).toMatchObject({ message: `${proxy.address} has stopped responding` });
+});
