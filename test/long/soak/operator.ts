@@ -42,15 +42,17 @@ async function split({ name, admin: [admin], members }: Region): Promise<void> {
   const topology = () => eventually(() => ask<RouteOutput<"topology">>(admin!, "/topology"));
   const { length } = (await topology()).partitions;
   if (length === PARTITIONS_MAX) return;
-  await eventually(async () => {
-    // An earlier attempt may have started it.
+  // The replacement of a wiped node cancels a split (L17), so it may have to start more than once.
+  const keepSplitting = async () => {
     const view = await topology();
-    if (view.split !== undefined || view.partitions.length > length) return;
-    const { basedOn } = await ask<{ basedOn: number }>(admin!, "/topology/split/plan", {});
-    await ask(admin!, "/topology/split/start", { basedOn });
-  });
+    if (view.split === undefined && view.partitions.length < 2 * length && isAtRest(view, members)) {
+      const { basedOn } = await ask<{ basedOn: number }>(admin!, "/topology/split/plan", {});
+      await ask(admin!, "/topology/split/start", { basedOn });
+    }
+    return view;
+  };
   await poll(
-    topology,
+    () => eventually(keepSplitting),
     (view) => view.partitions.length === 2 * length && !view.split && isAtRest(view, members),
   );
   say(`split: ${name} has ${2 * length} partitions`);
