@@ -181,23 +181,24 @@ export class Cluster {
    * Waits for the nodes to be ready. If a node exits or the wait times out, rejects with the reason that the node was
    * not ready.
    */
-  async untilReady(names: readonly string[]): Promise<void> {
+  async untilReady(names: readonly string[], waitMs?: number): Promise<void> {
     for (const name of names) {
       let reason = "";
-      await until(`${name} is ready`, async () => {
+      const isReady = async (): Promise<boolean> => {
         reason = await this.readiness(name);
         if (reason.startsWith("ended")) throw new Error(`${name} ${reason}`);
         return reason === "";
-      }).catch((error: unknown) => {
+      };
+      await until(`${name} is ready`, isReady, waitMs).catch((error: unknown) => {
         throw new Error(`${String(error)}: ${reason}`, { cause: error });
       });
     }
   }
 
   /** Starts a stopped node and resolves when it is ready. */
-  async restart(name: string): Promise<void> {
+  async restart(name: string, waitMs?: number): Promise<void> {
     this.host(name).launch();
-    await this.untilReady([name]);
+    await this.untilReady([name], waitMs);
   }
 
   async report(name: string): Promise<NodeReport> {

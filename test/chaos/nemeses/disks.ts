@@ -2,6 +2,7 @@
 import { WAIT_MS } from "../../end-to-end/support/waiting.js";
 import type { Cluster } from "../cluster/cluster.js";
 import { assertFaultEffective, type Nemesis } from "./nemesis.js";
+import { CHANGE_MS } from "./topology.js";
 
 const SLOW_SYNC_MS = 300;
 /** The exit status of a node whose disk has failed. */
@@ -91,7 +92,7 @@ export const disks: readonly Nemesis[] = [
       await host.ended;
       host.wipe();
       await hold();
-      await cluster.restart(victim!);
+      await cluster.restart(victim!, CHANGE_MS);
       const { nodeId } = (await cluster.report(victim!)).node;
       assertFaultEffective(`${victim} is still ${before}`, nodeId !== before);
       return `${victim} came back empty, and replaced itself`;

@@ -7,7 +7,7 @@ import type { Cluster } from "../cluster/cluster.js";
 import { assertFaultEffective } from "./nemesis.js";
 
 /** Timeout for a topology change. It is long because concurrent faults slow the change down. */
-const WAIT_MS = 15 * 60_000;
+export const CHANGE_MS = 15 * 60_000;
 
 export interface TopologyChange {
   readonly name: string;
@@ -57,14 +57,14 @@ function settle(cluster: Cluster, members: readonly string[]): Promise<void> {
   return untilAtRest(
     members.map((name) => cluster.admin(name)),
     members,
-    WAIT_MS,
+    CHANGE_MS,
   );
 }
 
 /** Waits for the node to exit and wipes it, so that it can join again as a new node. */
 async function leave(cluster: Cluster, name: string): Promise<void> {
   const host = cluster.host(name);
-  const how = await host.endedWithin(WAIT_MS);
+  const how = await host.endedWithin(CHANGE_MS);
   assertFaultEffective(`${name} left with ${how}`, how === "exit code 0");
   host.wipe();
 }
