@@ -16,7 +16,7 @@ const WORDS = /[\w-]{4,}/g;
 /** Socket errors that occur before a request is sent. */
 export const NOT_CONNECTED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|EHOSTUNREACH|ENETUNREACH|ConnectTimeout)$/;
 export const UNTRUSTED = /CERT|UNABLE_TO_VERIFY/;
-/** The errors of `UNTRUSTED` that the right CA certificate would cure, unlike an expiry or a wrong host name. */
+/** TLS errors that the right CA file would fix. Excludes expired certificates and wrong host names. */
 export const UNKNOWN_AUTHORITY = /SELF_SIGNED|UNABLE_TO_(VERIFY|GET_ISSUER)|CERT_SIGNATURE_FAILURE/;
 
 /** True if this socket error code means that the request never reached the server. */

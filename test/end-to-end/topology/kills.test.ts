@@ -33,7 +33,7 @@ const chosen = IS_LONG ? strikes : strikes.slice(0, SHORT);
 const spare = strikes.slice(chosen.length);
 
 describe("a cluster under load that moves partitions between nodes", () => {
-  // The data grows for as long as the clients write. If copies yield to them (S25), each change takes longer than the last.
+  // The data keeps growing in the long run, so throttled copies (S25) would eventually time out.
   const pace = IS_LONG && { COVEY_BACKGROUND_PERCENT: "100" };
   const nodes = useNodes({ count: 4, environment: { COVEY_PARTITIONS: "16", ...pace } });
   let load: MemberLoad;

@@ -42,7 +42,7 @@ async function split({ name, admin: [admin], members }: Region): Promise<void> {
   const topology = () => eventually(() => ask<RouteOutput<"topology">>(admin!, "/topology"));
   const { length } = (await topology()).partitions;
   if (length === PARTITIONS_MAX) return;
-  // The replacement of a wiped node cancels a split (L17), so it may have to start more than once.
+  // Replacing a wiped node cancels the split (L17), so restart the split until it finishes.
   const keepSplitting = async () => {
     const view = await topology();
     if (view.split === undefined && view.partitions.length < 2 * length && isAtRest(view, members)) {

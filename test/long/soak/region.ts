@@ -12,7 +12,7 @@ const SETTINGS = {
   COVEY_BALLAST_SIZE: "16MiB",
   COVEY_SCRUB_INTERVAL: "1m",
   COVEY_BACKUP_INTERVAL: "1h",
-  // The nodes share one busy machine. With the default, a late move would take a quarter of an hour (S25).
+  // All nodes share one busy machine, where the default throttles partition copies too much (S25).
   COVEY_BACKGROUND_PERCENT: "60",
   // A large cache would still be filling at the end, which looks like a leak.
   COVEY_CACHE_SIZE: "16MiB",
