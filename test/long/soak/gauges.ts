@@ -20,6 +20,17 @@ export const GAUGES: Readonly<Record<string, Gauge>> = {
       Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))![1]) / 1024,
     limit: (middle) => 1.15 * middle,
   },
+  // These two show where resident memory goes. Both are sawtooths, so their limits are loose: look for rising lows in the plot.
+  "JavaScript heap in use, MiB": {
+    read: (_, metrics) => sumOf(metrics, "nodejs_heap_size_used_bytes") / MEBIBYTE,
+    limit: (middle) => 1.5 * middle,
+  },
+  "memtables and buffers, MiB": {
+    read: (_, metrics) =>
+      (sumOf(metrics, "covey_store_memtable_bytes") + sumOf(metrics, "nodejs_external_memory_bytes")) /
+      MEBIBYTE,
+    limit: (middle) => 1.5 * middle,
+  },
   "open files": {
     read: ({ pid }) => readdirSync(`/proc/${pid}/fd`).length,
     limit: (middle) => 1.15 * middle,
