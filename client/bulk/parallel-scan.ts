@@ -1,5 +1,6 @@
 /** Scans several segments at once. A segment's next page is requested only after the caller has handled its last one. */
 import { setMaxListeners } from "node:events";
+import { forwardAbort } from "../../core/async/forward-abort.js";
 import { CoveyError } from "../../core/errors.js";
 import { ScanSegmentError } from "../errors.js";
 import type { PageOutput, ReturnedItem, ScanInput } from "../requests.js";
@@ -41,7 +42,8 @@ async function* segmentPages<Item>(
   options: ReadAllOptions,
 ): AsyncGenerator<SegmentPage<Item>, void> {
   const stop = new AbortController();
-  const signal = AbortSignal.any([stop.signal, ...(options.signal ? [options.signal] : [])]);
+  const { signal } = stop;
+  const stopForwarding = forwardAbort(options.signal, stop);
   setMaxListeners(concurrency + 1, signal);
   const arrived: ({ page: SegmentPage<Item> } | { error: unknown })[] = [];
   let wake = (): void => undefined;
@@ -76,6 +78,7 @@ async function* segmentPages<Item>(
       }
     }
   } finally {
+    stopForwarding();
     stop.abort();
   }
 }

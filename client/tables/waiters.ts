@@ -1,5 +1,6 @@
 /** Polls until a table, an index or a job such as an export has the wanted status. */
 import { backoffMs } from "../../core/async/backoff.js";
+import { forwardAbort } from "../../core/async/forward-abort.js";
 import { TIMER_MS_MAX, type Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/async/pause.js";
@@ -108,11 +109,12 @@ async function poll(
 ): Promise<void> {
   if (!(timeoutMs > 0)) throw new RangeError(`timeoutMs must be positive, not ${timeoutMs}`);
   let state: string | undefined = "the cluster did not respond";
-  const timeout = new AbortController();
+  const ended = new AbortController();
   const expire = (): void =>
-    timeout.abort(new WaiterTimeoutError(`waited ${timeoutMs} ms for ${subject}: ${state}`, table?.()));
+    ended.abort(new WaiterTimeoutError(`waited ${timeoutMs} ms for ${subject}: ${state}`, table?.()));
   const cancel = timeoutMs > TIMER_MS_MAX ? undefined : clock.after(timeoutMs, expire);
-  const signal = AbortSignal.any([timeout.signal, ...(callerSignal ? [callerSignal] : [])]);
+  const stopForwarding = forwardAbort(callerSignal, ended);
+  const { signal } = ended;
   try {
     for (let retries = 0; ; retries++) {
       state = await untilAborted(check(signal), signal);
@@ -121,6 +123,7 @@ async function poll(
     }
   } finally {
     cancel?.();
+    stopForwarding();
   }
 }
 

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { request as httpRequest, type IncomingHttpHeaders, type IncomingMessage } from "node:http";
 import { request as httpsRequest, type RequestOptions } from "node:https";
 import { unescape } from "node:querystring";
+import { forwardAbort } from "../async/forward-abort.js";
 import { TLS_SETTINGS } from "./tls-settings.js";
 
 const REASON_LENGTH_MAX = 500;
@@ -103,7 +104,9 @@ export async function send(
 ): Promise<Reply> {
   const { method, body, secrets, timeoutMs, bytesMax = Infinity } = request;
   const timeout = AbortSignal.timeout(timeoutMs);
-  const signal = AbortSignal.any([request.signal, timeout]);
+  const ended = new AbortController();
+  const { signal } = ended;
+  const stops = [request.signal, timeout].map((source) => forwardAbort(source, ended));
   const headers = { "user-agent": "covey", ...request.headers };
   try {
     const reply = await exchange(new URL(url), { method, headers, body, signal, bytesMax });
@@ -113,6 +116,8 @@ export async function send(
     // Fall back to the error code, because the message is empty if several addresses were tried.
     const reason = timeout.aborted ? `timed out after ${timeoutMs / 1_000} s` : message.trim() || code;
     throw new Error(`${originOf(url)} did not respond: ${reason}`, { cause: error });
+  } finally {
+    for (const stop of stops) stop();
   }
 }
 

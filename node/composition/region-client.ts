@@ -2,6 +2,7 @@
 import { Agent as HttpAgent } from "node:http";
 import { Agent as HttpsAgent } from "node:https";
 import { z } from "zod";
+import { forwardAbort } from "../../core/async/forward-abort.js";
 import { BoundedMap } from "../../core/bounded-map.js";
 import type { Clock } from "../../core/clock.js";
 import { exchange, wasNeverSent, type RawReply } from "../../core/connections/http-request.js";
@@ -47,12 +48,9 @@ export function httpRegionClient(clock: Clock): RegionClient {
     const urls = [...link.urls.slice(first), ...link.urls.slice(0, first)].sort(
       (a, b) => isAvoided(a) - isAvoided(b),
     );
-    // `AbortSignal.any` would leak, because the caller's signal lasts as long as the node.
     const ended = new AbortController();
-    const abort = (): void => ended.abort();
-    const cancelTimer = clock.after(call.timeoutMs, abort);
-    call.signal?.addEventListener("abort", abort);
-    if (call.signal?.aborted === true) abort();
+    const cancelTimer = clock.after(call.timeoutMs, () => ended.abort());
+    const stopForwarding = forwardAbort(call.signal, ended);
     try {
       for (;;) {
         const url = urls.shift()!;
@@ -71,7 +69,7 @@ export function httpRegionClient(clock: Clock): RegionClient {
       }
     } finally {
       cancelTimer();
-      call.signal?.removeEventListener("abort", abort);
+      stopForwarding();
     }
   };
 }

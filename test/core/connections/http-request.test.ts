@@ -1,5 +1,6 @@
-import { once } from "node:events";
+import { getEventListeners, once } from "node:events";
 import { createServer, type AddressInfo } from "node:net";
+import { inspect } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
 import { exchange, send } from "../../../core/connections/http-request.js";
 
@@ -39,4 +40,25 @@ it.each([
   await once(server, "listening");
   const url = new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
   await expect(exchange(url, { body: "", idleMs: 200 })).rejects.toMatchObject({ code: "Timeout" });
+});
+
+it("a finished HTTP request leaves nothing attached to the caller's signal", async () => {
+  const server = createServer((socket) => {
+    socket
+      .on("error", () => undefined)
+      .resume()
+      .end("HTTP/1.1 200 OK\r\nconnection: close\r\n\r\n");
+  }).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const { signal } = new AbortController();
+  const stateAfterRequest = async () => {
+    await send(url, { method: "GET", body: "", headers: {}, secrets: [], signal, timeoutMs: 60_000 });
+    // Spreading the signal exposes the internal fields where Node.js keeps dependent signals.
+    return inspect({ ...signal });
+  };
+  const first = await stateAfterRequest();
+  expect(await stateAfterRequest()).toBe(first);
+  expect(getEventListeners(signal, "abort")).toEqual([]);
 });
