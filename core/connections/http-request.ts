@@ -74,6 +74,8 @@ export async function exchange(
     chunks.push(chunk);
     if ((bytes += chunk.length) > bytesMax) break;
   }
+  // A server may respond early and never read the rest of the request, which would keep the socket open forever.
+  if (!outgoing.writableFinished) outgoing.destroy();
   // A body without a length ends with its connection, so it looks complete after an abort.
   signal?.throwIfAborted();
   return { status: response.statusCode!, headers: response.headers, body: Buffer.concat(chunks) };

@@ -1,4 +1,5 @@
 import { getEventListeners, once } from "node:events";
+import { Agent } from "node:http";
 import { createServer, type AddressInfo } from "node:net";
 import { inspect } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
@@ -61,4 +62,22 @@ it("a finished HTTP request leaves nothing attached to the caller's signal", asy
   const first = await stateAfterRequest();
   expect(await stateAfterRequest()).toBe(first);
   expect(getEventListeners(signal, "abort")).toEqual([]);
+});
+
+it("an HTTP request closes its socket if the server responds without reading the body", async () => {
+  const server = createServer({ pauseOnConnect: true }, (socket) => {
+    onTestFinished(() => void socket.destroy());
+    socket.on("error", () => undefined).write("HTTP/1.1 413 Too Large\r\ncontent-length: 0\r\n\r\n");
+  }).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const url = new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  const agent = new Agent({ keepAlive: true });
+  const reply = await exchange(url, { method: "POST", body: Buffer.alloc(64e6), agent });
+  expect(reply.status).toBe(413);
+  expect(
+    Object.values(agent.sockets)
+      .flat()
+      .filter((socket) => !socket!.destroyed),
+  ).toHaveLength(0);
 });
