@@ -12,6 +12,7 @@ import { marshalItem } from "../marshalling.js";
 import type { WriteRequest } from "../requests.js";
 import { keyIdOf, sendUntilProcessed, type BatchSender } from "./batch-requests.js";
 import { checkCount } from "./check-count.js";
+import { forwardAbort } from "../../core/async/forward-abort.js";
 import { untilAborted } from "../../core/async/until-aborted.js";
 
 /** BatchWriteItem's limit. */
@@ -77,16 +78,14 @@ export class BatchWriter {
   /** Call once. Rejects with BatchWriteError, after all requests have ended. */
   async run(): Promise<BatchWriteAllOutput> {
     const stop = this.#stop;
-    const abort = (): void => stop.abort(this.#signal?.reason);
-    if (this.#signal?.aborted === true) abort();
-    this.#signal?.addEventListener("abort", abort);
+    const stopForwarding = forwardAbort(this.#signal, stop);
     // After a failure, do not wait for the input: its next write may never come.
     const isReadToEnd = await untilAborted(this.#readInput(), stop.signal).then(
       () => true,
       (error: unknown) => (stop.abort(error), false),
     );
     await Promise.all(this.#inFlight.values());
-    this.#signal?.removeEventListener("abort", abort);
+    stopForwarding();
     if (isReadToEnd && this.#unconfirmed.size === 0) return { writtenCount: this.#readCount };
 
     const notWritten: IndexedWrite[] = [];
