@@ -20,7 +20,8 @@ export const GAUGES: Readonly<Record<string, Gauge>> = {
       Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))![1]) / 1024,
     limit: (middle) => 1.15 * middle,
   },
-  // These two show where resident memory goes. Both are sawtooths, so their limits are loose: look for rising lows in the plot.
+  // The next two gauges are parts of resident memory. They drop at each garbage collection or flush, so their limits
+  // are loose. In the plot, a leak shows as a minimum that keeps rising.
   "JavaScript heap in use, MiB": {
     read: (_, metrics) => sumOf(metrics, "nodejs_heap_size_used_bytes") / MEBIBYTE,
     limit: (middle) => 1.5 * middle,
