@@ -294,8 +294,11 @@ class ClientRequest implements WatchedRead {
     this.isDone = true;
     const { partition, retry } = this.request;
     const why = this.#mayHaveHappened;
-    if (why !== undefined) this.#reject(unknownOutcome(partition, why));
-    else this.#reject(retry ? errorForRetriedWrite(error) : error);
+    if (why === undefined) return this.#reject(retry ? errorForRetriedWrite(error) : error);
+    // Name a lost majority too, because retries will fail until a node comes back (R33).
+    const { details, message } = this.#unavailable();
+    const isMajorityLost = !this.#node.isStopped && details?.["reason"] === "lostMajority";
+    this.#reject(unknownOutcome(partition, isMajorityLost ? `${why}; ${message}` : why));
   }
 
   #chooseTarget(): NodeId | undefined {

@@ -16,7 +16,7 @@ const NAMELESS: WriteOptions = { retry: true };
 
 async function clusterOf(nodeCount: number, settings: Partial<ReplicationSettings> = {}) {
   const world = new World(1);
-  const replicationFactor = nodeCount;
+  const replicationFactor = Math.min(nodeCount, 3);
   const cluster = new ReplicaCluster(world, { nodeCount, partitionCount: 1, replicationFactor, settings });
   await cluster.start();
   await world.run(world.nowMs + 200);
@@ -95,6 +95,21 @@ describe.each(REFUSALS)("a write that is refused because of %s", (_, code, refus
     const error = await refusal(RETRY);
     expect(error).toMatchObject({ code: "InternalServerError", outcome: "unknown", cause: { code } });
     expect((error as CoveyError).message).toContain(((error as CoveyError).cause as CoveyError).message);
+  });
+});
+
+test.each([
+  ["the surviving leader", 0, 0],
+  ["a node that forwards it to the surviving leader", 0, 3],
+  ["a node that forwards it to the surviving follower", 2, 3],
+])("a write's error names the lost majority if it is sent to %s", async (_, survivor, coordinator) => {
+  const { world, cluster } = await clusterOf(4);
+  for (const lost of [0, 1, 2]) if (lost !== survivor) cluster.nodes[lost]!.crash({ powerCut: false });
+  await world.run(world.nowMs + 1_000);
+  const written = cluster.nodes[coordinator]!.driver.write(0, put(2), FIRST);
+  await expect(world.within(20_000, written)).rejects.toMatchObject({
+    outcome: "unknown",
+    message: expect.stringContaining("partition 0 has lost its majority"),
   });
 });
 
