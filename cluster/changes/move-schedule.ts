@@ -151,6 +151,9 @@ function blockedParents(
   return reasons;
 }
 
+/** How the reason begins while a move's data is being copied. */
+export const WAITING_FOR_COPY = "waiting for the copy to";
+
 /** Returns the next step of a move in progress, or the reason it is waiting. */
 function stepUnderWay(move: Move, { persisted, matched, opened }: MoveObservation): PartitionChange | string {
   const { partition, configuration } = move;
@@ -159,7 +162,7 @@ function stepUnderWay(move: Move, { persisted, matched, opened }: MoveObservatio
   if (!isSettled(move, persisted)) return `waiting for a majority to store epoch ${epoch} (${phase})`;
   if (phase === "learners") {
     const behind = addedNodes(configuration).filter((nodeId) => matched.get(partition)?.has(nodeId) !== true);
-    if (behind.length > 0) return `waiting for the copy to ${behind.join(", ")}`;
+    if (behind.length > 0) return `${WAITING_FOR_COPY} ${behind.join(", ")}`;
     return { kind: "enterJoint", partition, epoch };
   }
   if ((opened.get(partition) ?? 0) < epoch) return `waiting for a leader in epoch ${epoch}`;

@@ -19,7 +19,7 @@ const SHORT = 3;
  * Maximum number of topology changes to run while trying to catch a move at the chosen step. The long run allows more,
  * because it has no spare cases to fall back on.
  */
-const ATTEMPTS_MAX = IS_LONG ? 30 : 2;
+const ATTEMPTS_MAX = IS_LONG ? 80 : 2;
 
 const random = new SeededRandom(SEED);
 const every = STEPS.flatMap((step) => ROLES.map((role) => ({ step, role })));
@@ -28,6 +28,8 @@ for (const left = [...every]; left.length > 0;) {
   const [next] = left.splice(Math.floor(random.next() * left.length), 1);
   strikes.push({ ...next!, cancel: random.next() < 0.4 });
 }
+// Catching a change of voters takes about ten attempts. Do that first, while there is little data to move.
+if (IS_LONG) strikes.sort((a, b) => Number(b.step === "voters") - Number(a.step === "voters"));
 const chosen = IS_LONG ? strikes : strikes.slice(0, SHORT);
 /** Spare cases to run when a chosen step is missed. Catching a step by polling is a matter of luck. */
 const spare = strikes.slice(chosen.length);

@@ -1,4 +1,5 @@
 /** Infers a move's current step from the nodes' topology views, and picks the node to kill at that step. */
+import { WAITING_FOR_COPY } from "../../../cluster/changes/move-schedule.js";
 import type { PartitionConfiguration } from "../../../ring/topology.js";
 import type { NodeView, Sweep, TopologyWatch } from "../support/topology-watch.js";
 
@@ -101,7 +102,7 @@ function isAt(
 }
 
 function isCopying({ waiting }: NodeView, partition: number): boolean {
-  return waiting.some((one) => one.partition === partition && one.reason.endsWith("still copying"));
+  return waiting.some((one) => one.partition === partition && one.reason.startsWith(WAITING_FOR_COPY));
 }
 
 function voterMoments(
