@@ -70,9 +70,13 @@ export class LocalNodes {
   readonly #children = new Map<number, Child>();
   readonly #removeAtExit = () => this.#removeNow();
   /**
-   * Exits on a signal so that the cleanup runs. A process that is killed by a signal does not emit the `exit` event.
+   * Runs the `exit` listeners, which a signal would skip, and raises the signal again. It cannot call `process.exit`,
+   * because Vitest replaces that with a function that throws.
    */
-  readonly #exitOnSignal = () => process.exit(1);
+  readonly #exitOnSignal = (signal: NodeJS.Signals): void => {
+    process.emit("exit", 1);
+    process.kill(process.pid, signal);
+  };
 
   /** Starts a cluster and resolves when every node is ready. Rejects with the not-ready reason and the log tails. */
   static async start(options: LocalNodesOptions = {}): Promise<LocalNodes> {
