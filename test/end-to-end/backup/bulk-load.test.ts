@@ -16,7 +16,9 @@ import { useBackupCluster } from "./harness.js";
 const cluster = useBackupCluster();
 const COUNT = IS_LONG ? 1_000_000 : 30_000;
 const [INVALID, REPEATED] = [7, 9];
-const WAIT_MS = 540_000;
+/** A million items take about ten minutes if another test shares the machine. */
+const WAIT_MS = IS_LONG ? 1_800_000 : 540_000;
+const OPTIONS = { timeout: WAIT_MS + 60_000 };
 
 function recordAt(i: number): string {
   const id = i % 1_000 === INVALID ? { S: "text" } : { N: `${i % 1_000 === REPEATED ? i - 1 : i}` };
@@ -26,7 +28,7 @@ function recordAt(i: number): string {
   });
 }
 
-it.each(["kill", "cancel"])("a bulk load is exact after a %s", async (TableName) => {
+it.each(["kill", "cancel"])("a bulk load is exact after a %s", OPTIONS, async (TableName) => {
   const { db, nodes, store } = cluster();
   for (const bucket of ["bucket", "exports"]) mkdirSync(join(store, bucket), { recursive: true });
   writeFileSync(
