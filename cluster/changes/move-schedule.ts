@@ -151,7 +151,7 @@ function blockedParents(
   return reasons;
 }
 
-/** How the reason begins while a move's data is being copied. */
+/** Prefix of the status message of a move that is still copying data. */
 export const WAITING_FOR_COPY = "waiting for the copy to";
 
 /** Returns the next step of a move in progress, or the reason it is waiting. */

@@ -295,7 +295,7 @@ class ClientRequest implements WatchedRead {
     const { partition, retry } = this.request;
     const why = this.#mayHaveHappened;
     if (why === undefined) return this.#reject(retry ? errorForRetriedWrite(error) : error);
-    // Name a lost majority too, because retries will fail until a node comes back (R33).
+    // If the majority is lost, say so in the error, because retries will fail until a node comes back (R33).
     const { details, message } = this.#unavailable();
     const isMajorityLost = !this.#node.isStopped && details?.["reason"] === "lostMajority";
     this.#reject(unknownOutcome(partition, isMajorityLost ? `${why}; ${message}` : why));

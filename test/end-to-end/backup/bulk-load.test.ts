@@ -16,7 +16,7 @@ import { useBackupCluster } from "./harness.js";
 const cluster = useBackupCluster();
 const COUNT = IS_LONG ? 1_000_000 : 30_000;
 const [INVALID, REPEATED] = [7, 9];
-/** A million items take about ten minutes if another test shares the machine. */
+/** Loading a million items takes about ten minutes if another test shares the machine. */
 const WAIT_MS = IS_LONG ? 1_800_000 : 540_000;
 const OPTIONS = { timeout: WAIT_MS + 60_000 };
 

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { expect, it } from "vitest";
 import { REPOSITORY } from "../../support/local-nodes.js";
 
-/** The first two lines do what Vitest does in a worker. */
+/** Mimics a Vitest worker, where `process.exit` throws and uncaught exceptions are not fatal. */
 const WORKER = `
 process.exit = () => { throw new Error("process.exit was called"); };
 process.on("uncaughtException", console.error);

@@ -28,7 +28,7 @@ for (const left = [...every]; left.length > 0;) {
   const [next] = left.splice(Math.floor(random.next() * left.length), 1);
   strikes.push({ ...next!, cancel: random.next() < 0.4 });
 }
-// Catching a change of voters takes about ten attempts. Do that first, while there is little data to move.
+// The "voters" step is so brief that it takes about ten tries to hit. Run those cases first, while moves are still fast.
 if (IS_LONG) strikes.sort((a, b) => Number(b.step === "voters") - Number(a.step === "voters"));
 const chosen = IS_LONG ? strikes : strikes.slice(0, SHORT);
 /** Spare cases to run when a chosen step is missed. Catching a step by polling is a matter of luck. */

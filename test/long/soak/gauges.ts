@@ -20,7 +20,7 @@ export const GAUGES: Readonly<Record<string, Gauge>> = {
       Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))![1]) / 1024,
     limit: (middle) => 1.15 * middle,
   },
-  // The next two gauges are parts of resident memory. They drop at each garbage collection or flush, so their limits
+  // The next two gauges help explain resident memory. They drop at each garbage collection or flush, so their limits
   // are loose. In the plot, a leak shows as a minimum that keeps rising.
   "JavaScript heap in use, MiB": {
     read: (_, metrics) => sumOf(metrics, "nodejs_heap_size_used_bytes") / MEBIBYTE,
