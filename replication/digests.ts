@@ -1,13 +1,14 @@
 /**
  * Digests report each replica's commit and applied indexes to its peers. Changes are sent several times a second, and
  * the full state is resent periodically in case a digest was lost.
+ *
+ * Peers trim their logs up to the applied index that a replica reports, so it reports only what a crash cannot undo (R17).
  */
-import type { Clock } from "../core/clock.js";
-import type { LogIndex, NodeId, PartitionId } from "../core/ids.js";
+import { type LogIndex, type NodeId, type PartitionId, SYSTEM_PARTITION } from "../core/ids.js";
+import type { NodeContext } from "./context/node-context.js";
 import type { Digest } from "./messages.js";
 import type { PartitionReplica } from "./partition/partition-replica.js";
-import { isReplica } from "./consensus/quorum.js";
-import type { Transport } from "./transport.js";
+import { isReplica, replicasOf } from "./consensus/quorum.js";
 
 /**
  * Interval between full digests. An earlier digest may have been lost while the link stayed up, or may have arrived
@@ -15,9 +16,7 @@ import type { Transport } from "./transport.js";
  */
 const FULL_DIGEST_MS = 3_000;
 
-export interface DigestsOptions {
-  readonly clock: Clock;
-  readonly transport: Transport;
+export interface DigestsOptions extends Pick<NodeContext, "clock" | "transport" | "store" | "fail"> {
   readonly digestMs: number;
   /** This node's replicas. */
   readonly replicas: ReadonlyMap<PartitionId, PartitionReplica>;
@@ -34,6 +33,7 @@ export class Digests {
   readonly #listeners = new Set<() => void>();
   #nextMs = 0;
   #nextFullDigestMs = 0;
+  #isSyncing = false;
 
   constructor(options: DigestsOptions) {
     this.#options = options;
@@ -84,7 +84,30 @@ export class Digests {
       this.#nextFullDigestMs = nowMs + FULL_DIGEST_MS;
       this.#lastSent.clear();
     }
-    this.announce();
+    if (!this.#startSync()) this.announce();
+  }
+
+  /**
+   * Syncs what the replicas have applied, and then announces it. Returns false if there is nothing to sync, or if the last
+   * sync has not finished.
+   */
+  #startSync(): boolean {
+    if (this.#isSyncing) return false;
+    const { replicas, store, fail } = this.#options;
+    const indexes = new Map<PartitionReplica, LogIndex>();
+    for (const replica of replicas.values())
+      if (needsSync(replica)) indexes.set(replica, replica.visibleIndex);
+    if (indexes.size === 0) return false;
+    this.#isSyncing = true;
+    store
+      .write([], { sync: "group" })
+      .then(() => {
+        this.#isSyncing = false;
+        for (const [replica, index] of indexes) replica.syncedIndex = index;
+        this.announce();
+      })
+      .catch(fail);
+    return true;
   }
 
   #send(peer: NodeId): void {
@@ -93,18 +116,32 @@ export class Digests {
     if (lastSent === undefined) this.#lastSent.set(peer, (lastSent = new Map()));
     const partitions = [];
     for (const [partition, replica] of replicas) {
-      const { consensus, visibleIndex } = replica;
-      if (lastSent.get(partition) === visibleIndex) continue;
+      const { consensus, visibleIndex, syncedIndex } = replica;
+      // A transfer can lower the visible index (R40).
+      const appliedIndex = needsSync(replica) ? Math.min(syncedIndex, visibleIndex) : visibleIndex;
+      if (lastSent.get(partition) === appliedIndex) continue;
       if (!isReplica(consensus.configuration, peer)) continue;
-      lastSent.set(partition, visibleIndex);
+      lastSent.set(partition, appliedIndex);
       partitions.push({
         partition,
         epoch: consensus.configuration.epoch,
         commitIndex: consensus.commitIndex,
         commitBallot: consensus.commitBallot,
-        appliedIndex: visibleIndex,
+        appliedIndex,
       });
     }
     if (partitions.length > 0) transport.send(peer, { kind: "digest", wallMs: clock.wallMs(), partitions });
   }
+}
+
+/**
+ * Whether the replica has applied entries that must be synced before it reports them. The system group is exempt, because
+ * changes to tables wait for its digests, and it is small enough to copy again.
+ */
+function needsSync({ partition, consensus, syncedIndex, visibleIndex }: PartitionReplica): boolean {
+  return (
+    syncedIndex !== visibleIndex &&
+    partition !== SYSTEM_PARTITION &&
+    replicasOf(consensus.configuration).length > 1
+  );
 }

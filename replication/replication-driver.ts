@@ -179,6 +179,8 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
     this.#digests = new Digests({
       clock,
       transport,
+      store,
+      fail,
       digestMs: settings.digestMs,
       replicas: this.#replicas.byPartition,
       peers: () => options.neighbors?.() ?? this.#replicas.peers,

@@ -43,6 +43,8 @@ export class PartitionReplica {
   readonly log: LogRetention;
   readonly scrub: ScrubSource;
   readonly twin: Twin;
+  /** What `visibleIndex` was when `Digests` last synced the store. A crash cannot undo the effects up to here. */
+  syncedIndex: LogIndex;
   readonly #context: NodeContext;
   readonly #positions: Positions;
   readonly #applied: AppliedState;
@@ -78,6 +80,7 @@ export class PartitionReplica {
     this.partition = partition;
     this.family = family;
     this.operations = restored.operations;
+    this.syncedIndex = restored.applied.index;
     this.#locks = new Locks(restored.locks);
     this.#applied = new AppliedState({
       context,

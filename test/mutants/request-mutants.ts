@@ -169,6 +169,11 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     "R17",
+    "a replica reports progress that it has not synced",
+    patch("replication/digests.ts", '{ sync: "group" }', '{ sync: "none" }'),
+  ),
+  mutant(
+    "R17",
     "log is trimmed before it is applied",
     patch(
       RETENTION,

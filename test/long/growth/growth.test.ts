@@ -9,6 +9,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { TABLE } from "../../chaos/load/table.js";
 import { enableRecovery, untilRestorable, useBackupCluster } from "../../end-to-end/backup/harness.js";
+import { metricOf } from "../../end-to-end/support/metrics.js";
 import { Program } from "../../end-to-end/support/program.js";
 import { ask, isAtRest } from "../../end-to-end/support/topology-admin.js";
 import { eventually, until, WAIT_MS } from "../../end-to-end/support/waiting.js";
@@ -155,6 +156,8 @@ async function splitWithKills(killSink: () => Promise<void>): Promise<number> {
   await nodes.restart(0);
 
   await untilAny([0], ({ partitions }) => partitions.length === 16);
+  const transfers = await metricOf(nodes.admin[0]!, "covey_transfers_begun_total");
+  expect.soft(transfers, "whole partitions copied after a short outage").toBe(0);
   await nodes.kill(2);
   await nodes.restart(2);
   await untilAny([0], (view) => view.split === undefined && isAtRest(view, namesOf(3)));

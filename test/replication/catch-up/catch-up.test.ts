@@ -27,6 +27,27 @@ describe("a replica that returns after downtime", () => {
     expect(scene.delivered["transferChunk"]).toBeUndefined();
   });
 
+  it("needs no snapshot if it crashed right after it reported its progress (R17)", async () => {
+    const scene = await new Scene({ ...SHORT_LOG, hintBytesMax: 1_000_000 }).start();
+    const { leader, away, world } = scene;
+    // A power cut keeps a random number of the unsynced writes, so one round might lose none.
+    for (let round = 0; round < 8; round++) {
+      await scene.put(5);
+      const { commitIndex } = leader.driver.replicaOf(0)!.consensus;
+      const isReported = () => leader.driver.appliedBy(away.nodeId, 0) === commitIndex;
+      await world.run(world.nowMs + 2_000, isReported);
+      expect(isReported()).toBe(true);
+      away.crash({ powerCut: true });
+      await scene.put(40, 100);
+      await scene.pass(3_000);
+      expect(leader.driver.replicaOf(0)!.log.firstIndex).toBe(commitIndex + 1);
+      await scene.cluster.startNode(away);
+      await scene.pass(6_000);
+      expect(scene.isCaughtUp).toBe(true);
+    }
+    expect(scene.delivered["transferChunk"]).toBeUndefined();
+  });
+
   it("fetches the missed entries at a throttled rate, to leave capacity for clients (S25)", async () => {
     const scene = await new Scene({ chunkBytesMax: 500, consensus: SHORT_LOG.consensus! }, 1).start();
     await scene.put(5);
