@@ -2,7 +2,7 @@
  * Digests report each replica's commit and applied indexes to its peers. Changes are sent several times a second, and
  * the full state is resent periodically in case a digest was lost.
  *
- * Peers trim their logs up to the applied index that a replica reports, so it reports only what a crash cannot undo (R17).
+ * A replica syncs before it reports its applied index. Otherwise its peers could trim entries that it needs after a crash (R17).
  */
 import { type LogIndex, type NodeId, type PartitionId, SYSTEM_PARTITION } from "../core/ids.js";
 import type { NodeContext } from "./context/node-context.js";
@@ -88,8 +88,8 @@ export class Digests {
   }
 
   /**
-   * Syncs what the replicas have applied, and then announces it. Returns false if there is nothing to sync, or if the last
-   * sync has not finished.
+   * Starts a sync of the store, and sends digests when it finishes. Returns false if there is nothing to sync, or if the
+   * previous sync is still running.
    */
   #startSync(): boolean {
     if (this.#isSyncing) return false;
@@ -117,7 +117,7 @@ export class Digests {
     const partitions = [];
     for (const [partition, replica] of replicas) {
       const { consensus, visibleIndex, syncedIndex } = replica;
-      // A transfer can lower the visible index (R40).
+      // Take the minimum, because installing a snapshot can roll the replica back to before its last sync (R40).
       const appliedIndex = needsSync(replica) ? Math.min(syncedIndex, visibleIndex) : visibleIndex;
       if (lastSent.get(partition) === appliedIndex) continue;
       if (!isReplica(consensus.configuration, peer)) continue;
@@ -135,8 +135,8 @@ export class Digests {
 }
 
 /**
- * Whether the replica has applied entries that must be synced before it reports them. The system group is exempt, because
- * changes to tables wait for its digests, and it is small enough to copy again.
+ * Whether the replica has applied entries that must be synced before it reports them. The system group is exempt: a sync
+ * would delay operations such as CreateTable, which wait for its digests, and it is small enough to copy again.
  */
 function needsSync({ partition, consensus, syncedIndex, visibleIndex }: PartitionReplica): boolean {
   return (

@@ -43,7 +43,7 @@ export class PartitionReplica {
   readonly log: LogRetention;
   readonly scrub: ScrubSource;
   readonly twin: Twin;
-  /** What `visibleIndex` was when `Digests` last synced the store. A crash cannot undo the effects up to here. */
+  /** The last applied index that is known to be on disk. `Digests` updates it after each sync. */
   syncedIndex: LogIndex;
   readonly #context: NodeContext;
   readonly #positions: Positions;

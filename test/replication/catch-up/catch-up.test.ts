@@ -30,7 +30,7 @@ describe("a replica that returns after downtime", () => {
   it("needs no snapshot if it crashed right after it reported its progress (R17)", async () => {
     const scene = await new Scene({ ...SHORT_LOG, hintBytesMax: 1_000_000 }).start();
     const { leader, away, world } = scene;
-    // A power cut keeps a random number of the unsynced writes, so one round might lose none.
+    // Crash several times, because a simulated power cut does not always lose the unsynced writes.
     for (let round = 0; round < 8; round++) {
       await scene.put(5);
       const { commitIndex } = leader.driver.replicaOf(0)!.consensus;
