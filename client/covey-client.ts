@@ -1,7 +1,6 @@
-import { asBuffer } from "../core/bytes.js";
 import type { Clock } from "../core/clock.js";
 import type { Random } from "../core/random.js";
-import { newId, SystemClock, systemRandom } from "../core/system.js";
+import { SystemClock, systemRandom } from "../core/system.js";
 import type * as backups from "./backup-requests.js";
 import { batchGetAll, type BatchGetAllInput, type KeyAndItem } from "./bulk/batch-get.js";
 import type { BatchSender } from "./bulk/batch-requests.js";
@@ -22,8 +21,7 @@ import type { CredentialsSource } from "./call-signer.js";
 import { ClusterConnections } from "./cluster-connections.js";
 import { Dispatcher } from "./dispatcher.js";
 import type { NativeValue } from "./marshalling.js";
-import { PartitionKeys } from "./partition-keys.js";
-import { purposeOf, tokenOfRequest, traitsOf } from "./request-route.js";
+import { RequestSender } from "./request-sender.js";
 import { fromWire, statementOf, toWire, withBillingMode, type Json } from "./request-shape.js";
 import type * as requests from "./requests.js";
 import { DEFAULT_RETRY_POLICY, type RetryPolicy } from "./retry-policy.js";
@@ -82,13 +80,8 @@ export interface CoveyClientOptions {
 export class CoveyClient {
   readonly #sender: BatchSender;
   readonly #cluster: ClusterConnections;
-  readonly #dispatcher: Dispatcher;
-  readonly #partitionKeys: PartitionKeys;
+  readonly #requests: RequestSender;
   readonly #transactionSender: TransactionSender;
-  readonly #requestTimeoutMs: number;
-  /** Each operation id is this prefix plus a counter. */
-  readonly #clientId = newId();
-  #operations = 0;
 
   /** The client does not connect until the first request. */
   constructor(options: CoveyClientOptions) {
@@ -97,7 +90,7 @@ export class CoveyClient {
     const random = options.random ?? systemRandom();
     const retryPolicy = options.retryPolicy ?? DEFAULT_RETRY_POLICY;
     const attemptTimeoutMs = options.attemptTimeoutMs ?? 2_500;
-    this.#requestTimeoutMs = options.requestTimeoutMs ?? 10_000;
+    const requestTimeoutMs = options.requestTimeoutMs ?? 10_000;
     this.#cluster = new ClusterConnections({
       endpoints: options.endpoints,
       zone: options.zone,
@@ -108,7 +101,7 @@ export class CoveyClient {
       connectTimeoutMs: attemptTimeoutMs,
       callsInFlightMax: options.callsInFlightMax ?? 512,
     });
-    this.#dispatcher = new Dispatcher({
+    const dispatcher = new Dispatcher({
       cluster: this.#cluster,
       clock,
       random,
@@ -116,18 +109,16 @@ export class CoveyClient {
       attemptTimeoutMs,
       requestsInFlightMax: options.requestsInFlightMax ?? 10_000,
     });
+    this.#requests = new RequestSender(dispatcher, clock, requestTimeoutMs);
     this.#transactionSender = {
       clock,
       random,
       retryPolicy,
-      requestTimeoutMs: this.#requestTimeoutMs,
-      newOperationId: () => this.#newOperationId(),
-      send: (operation, input, call) => this.#send(operation, input, undefined, call),
+      requestTimeoutMs,
+      newOperationId: () => this.#requests.newOperationId(),
+      send: (operation, input, call) => this.#requests.send(operation, input, undefined, call),
     };
     this.#sender = { clock, random, retryPolicy, raw: (...call) => this.raw(...call) };
-    this.#partitionKeys = new PartitionKeys(clock, (tableName) =>
-      this.#send("DescribeTable", { TableName: tableName }, undefined, {}),
-    );
   }
 
   // One method per operation. Each makes one request.
@@ -962,16 +953,8 @@ export class CoveyClient {
    * @example
    * const response = await client.raw("GetItem", { TableName: "users", Key: { id: { N: "101" } } });
    */
-  async raw(operation: string, input: Json, options: requests.CallOptions = {}): Promise<Json> {
-    options.signal?.throwIfAborted();
-    const token = await this.#tokenOf(operation, input);
-    try {
-      return await this.#send(operation, input, token, options);
-    } finally {
-      if (operation === "DeleteTable" || operation === "CreateTable") {
-        this.#partitionKeys.forget(input["TableName"] as string);
-      }
-    }
+  raw(operation: string, input: Json, options: requests.CallOptions = {}): Promise<Json> {
+    return this.#requests.raw(operation, input, options);
   }
 
   /**
@@ -1060,40 +1043,5 @@ export class CoveyClient {
 
   async #run<Result>(operation: string, input: object, options?: requests.CallOptions): Promise<Result> {
     return fromWire(await this.raw(operation, toWire(input), options)) as Result;
-  }
-
-  async #tokenOf(operation: string, input: Json): Promise<number | undefined> {
-    const tableName = input["TableName"];
-    if (traitsOf(operation).key === undefined || typeof tableName !== "string") return undefined;
-    const known = this.#partitionKeys.get(tableName);
-    const partitionKey = known instanceof Promise ? await known : known;
-    return partitionKey && tokenOfRequest(operation, input, partitionKey);
-  }
-
-  async #send(
-    operation: string,
-    input: Json,
-    token: number | undefined,
-    options: requests.CallOptions & { readonly retry?: boolean },
-  ): Promise<Json> {
-    const { effect, isTransaction = false } = traitsOf(operation);
-    const isWrite = effect === "write";
-    const body = await this.#dispatcher.dispatch({
-      operation,
-      body: Buffer.from(JSON.stringify(input)),
-      token,
-      purpose: purposeOf(operation, input),
-      operationId: isWrite ? (options.operationId ?? this.#newOperationId()) : undefined,
-      retry: isWrite && (options.retry ?? options.operationId !== undefined),
-      writesSeveralItems: isTransaction || operation === "BatchWriteItem",
-      changesNothing: effect === "read",
-      timeoutMs: options.timeoutMs ?? this.#requestTimeoutMs,
-      signal: options.signal,
-    });
-    return JSON.parse(asBuffer(body).toString("utf8")) as Json;
-  }
-
-  #newOperationId(): string {
-    return `${this.#clientId}-${++this.#operations}`;
   }
 }
