@@ -280,9 +280,9 @@ export class Recovery {
 /** A child that can be forked again counts as the least of all complete copies (L19). */
 const FORKABLE: CopyState = { lastBallot: BALLOT_NONE, lastIndex: 0, commitIndex: 0, complete: true };
 
-function copyOf({ consensus, transferring }: PartitionReplica): CopyState {
+function copyOf({ consensus, recovery }: PartitionReplica): CopyState {
   const { lastBallot, lastIndex, commitIndex, isComplete } = consensus;
-  return { lastBallot, lastIndex, commitIndex, complete: isComplete && !transferring };
+  return { lastBallot, lastIndex, commitIndex, complete: isComplete && !recovery.transferring };
 }
 
 function stale({ epoch }: Topology): Refused {

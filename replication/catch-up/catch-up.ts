@@ -73,9 +73,11 @@ interface CatchingUpReplica extends TransferredReplica {
    * would restore the vote too early.
    */
   readonly hasLostMemory: boolean;
-  quarantine(cause: unknown): void;
-  beginTransfer(): void;
-  finishTransfer(applied: Applied, locks: readonly Row[], range: RangeRecord): void;
+  readonly recovery: {
+    quarantine(cause: unknown): void;
+    beginTransfer(): void;
+    finishTransfer(applied: Applied, locks: readonly Row[], range: RangeRecord): void;
+  };
 }
 
 type Commit = Pick<Digest["partitions"][number], "epoch" | "commitIndex" | "commitBallot">;
@@ -287,7 +289,7 @@ export class CatchUp {
     const { commitIndex, configuration } = this.#replica.consensus;
     if (!isVoter(configuration, peer)) return false;
     const conflict = `the log committed here (up to entry ${commitIndex}) conflicts with that of node ${peer}`;
-    this.#replica.quarantine(new Error(`${conflict}: acknowledged writes may have been lost`));
+    this.#replica.recovery.quarantine(new Error(`${conflict}: acknowledged writes may have been lost`));
     return true;
   }
 
@@ -458,7 +460,7 @@ export class CatchUp {
         return this.#finishAsking();
       }
       this.#shortSinceMs = undefined;
-      this.#replica.beginTransfer();
+      this.#replica.recovery.beginTransfer();
       handoff.transfersBegun++;
       // Persist the position that a snapshot must reach if this transfer is interrupted. Use the end of our accepted
       // entries if it is known: the source may fail, and the other peers may be behind this snapshot.
@@ -515,7 +517,7 @@ export class CatchUp {
     this.#transferWanted = false;
     this.#accepted = NOTHING;
     this.#behindSinceMs = undefined;
-    this.#replica.finishTransfer(applied, locks, range);
+    this.#replica.recovery.finishTransfer(applied, locks, range);
     this.#finishAsking();
   }
 

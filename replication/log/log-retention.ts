@@ -67,8 +67,7 @@ interface LogOwner {
   readonly consensus: Pick<Replica, "partition" | "lastIndex" | "tail">;
   readonly operations: OperationTable;
   readonly visibleIndex: LogIndex;
-  /** True while a transfer is replacing the replica's data. */
-  readonly transferring: boolean;
+  readonly recovery: { readonly transferring: boolean };
   readFailed(error: unknown): void;
 }
 
@@ -196,7 +195,7 @@ export class LogRetention {
    * have applied.
    */
   trim(replica: LogOwner, appliedEverywhere: LogIndex): void {
-    if (this.#trimming !== undefined || this.#closed || replica.transferring) return;
+    if (this.#trimming !== undefined || this.#closed || replica.recovery.transferring) return;
     const allApplied = Math.min(appliedEverywhere, replica.visibleIndex);
     this.#findOldestHint(replica, allApplied);
     const cut = this.#cutBySize(replica, allApplied) ?? this.#cutByAge(replica);
@@ -292,7 +291,7 @@ export class LogRetention {
     mutations.push(...(await this.#expiredOperations(expiredTo, last, records.length)));
     // Abandon the trim if a transfer has started meanwhile. The transfer replaces the log, and these operations do not
     // belong in its snapshot (R18).
-    if (this.#closed || replica.transferring || generation !== this.#generation) return;
+    if (this.#closed || replica.recovery.transferring || generation !== this.#generation) return;
     if (last > replica.visibleIndex)
       throw new FailedAssertion(
         "R17",

@@ -17,9 +17,8 @@ import type { ReplicaMessage } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
 import { OperationTable } from "../log/operation-table.js";
 import type { Configuration } from "../../ring/configuration.js";
-import { SnapshotLostError } from "../../storage/errors.js";
 import type { QuorumReadPart } from "../consensus/quorum-read.js";
-import { isCorrupt, withoutVersion, type Applied } from "../log/records.js";
+import { withoutVersion } from "../log/records.js";
 import { isLockKey, Locks } from "../log/locks.js";
 import { Positions } from "./positions.js";
 import { type PendingRequest, type Request, type Settle, isMoved } from "./request.js";
@@ -27,9 +26,10 @@ import { Replica } from "../consensus/replica.js";
 import type { DiskRequest } from "../consensus/replica-output.js";
 import type { Restored } from "../log/restore.js";
 import { ScrubSource } from "../scrub/scrub-source.js";
+import { ReplicaRecovery } from "./replica-recovery.js";
 import { StrongReads } from "./strong-reads.js";
 import type { Turn } from "../context/turn.js";
-import type { PartitionRange, RangeRecord } from "../log/range-record.js";
+import type { PartitionRange } from "../log/range-record.js";
 import { Twin, type StoredTwin, type TwinHost } from "./twin.js";
 import { VoteRecovery } from "./vote-recovery.js";
 import { WritePipeline } from "./write-pipeline.js";
@@ -41,6 +41,7 @@ export class PartitionReplica {
   readonly operations: OperationTable;
   readonly catchUp: CatchUp;
   readonly log: LogRetention;
+  readonly recovery: ReplicaRecovery;
   readonly scrub: ScrubSource;
   readonly twin: Twin;
   /** The last applied index that is known to be on disk. `Digests` updates it after each sync. */
@@ -57,9 +58,6 @@ export class PartitionReplica {
   readonly #voteRecovery: VoteRecovery;
   readonly #onApplied: OnApplied | undefined;
 
-  #transferring = false;
-  /** True while the data on disk cannot be trusted, until a transfer replaces it. */
-  #isQuarantined = false;
   #closed = false;
 
   constructor(options: {
@@ -171,7 +169,17 @@ export class PartitionReplica {
     if (!restored.complete) this.catchUp.needTransfer(restored.accepted);
     const { consensus, catchUp } = this;
     this.#voteRecovery = new VoteRecovery({ context, consensus, catchUp, forgotten: restored.forgotten });
-    if (restored.corruption !== undefined) this.quarantine(restored.corruption);
+    this.recovery = new ReplicaRecovery({
+      context,
+      consensus,
+      catchUp,
+      applied: this.#applied,
+      log: this.log,
+      isClosed: () => this.#closed,
+      loseVote: () => this.#loseVote(),
+      wake: () => context.wake(this),
+    });
+    if (restored.corruption !== undefined) this.recovery.quarantine(restored.corruption);
   }
 
   get appliedIndex(): LogIndex {
@@ -506,28 +514,9 @@ export class PartitionReplica {
     this.#onApplied?.(this.visibleIndex, undefined);
   }
 
-  /**
-   * Handles a failed read of this partition's data. Corruption quarantines the replica, and any other error stops the
-   * node, unless only a snapshot was lost.
-   */
+  /** See `ReplicaRecovery.readFailed`. */
   readFailed(error: unknown): void {
-    if (error instanceof SnapshotLostError) return;
-    if (isCorrupt(error)) this.quarantine(error);
-    else this.#context.fail(error);
-  }
-
-  /**
-   * Marks the data on disk as untrusted. The replica does not vote or serve reads until a transfer has replaced it
-   * (R15).
-   */
-  quarantine(cause: unknown): void {
-    if (this.#isQuarantined || this.#closed) return;
-    this.#isQuarantined = true;
-    this.#context.counters.quarantines++;
-    this.#context.onCorruption({ kind: "quarantined", partition: this.partition, cause });
-    this.catchUp.needTransfer();
-    this.#loseVote();
-    this.#context.wake(this);
+    this.recovery.readFailed(error);
   }
 
   /**
@@ -544,28 +533,5 @@ export class PartitionReplica {
     this.#applied.dropHeldBack();
     this.consensus.forget();
     this.#lost();
-  }
-
-  // Transfers.
-
-  /** Called before a transfer starts replacing this replica's data. */
-  beginTransfer(): void {
-    this.#transferring = true;
-    this.#applied.abandon();
-    this.#loseVote();
-  }
-
-  /** Called once a transfer is complete and on disk. `locks` and `range` are the snapshot's. */
-  finishTransfer({ index, ballot }: Applied, locks: readonly Row[], range: RangeRecord): void {
-    this.#transferring = false;
-    this.#isQuarantined = false;
-    this.consensus.installed(index, ballot);
-    this.log.reset(index + 1);
-    this.#applied.replaced(index, locks, range);
-    this.#context.wake(this);
-  }
-
-  get transferring(): boolean {
-    return this.#transferring;
   }
 }

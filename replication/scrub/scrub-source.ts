@@ -40,7 +40,7 @@ interface ComparedReplica {
   /** Called after rows were repaired. An empty value means that the row was deleted. */
   changed(rows: readonly Row[]): void;
   readFailed(error: unknown): void;
-  quarantine(cause: unknown): void;
+  readonly recovery: { quarantine(cause: unknown): void };
 }
 
 /** The snapshot that is open for one scrub. */
@@ -104,7 +104,8 @@ export class ScrubSource {
       const view = this.#viewOf(from, message.scrubId);
       if (view === undefined) return;
       if (message.rows.length > 0) await this.#repairRows(view, message.rows);
-      if (message.quarantine) this.#replica.quarantine(new Error("replicas differ and no majority agrees"));
+      if (message.quarantine)
+        this.#replica.recovery.quarantine(new Error("replicas differ and no majority agrees"));
       if (message.last) await this.#closeView();
     });
   }

@@ -157,7 +157,7 @@ test.each([
     );
     await world.within(8_000, Promise.all(writes));
     await world.run(world.nowMs + 3_000);
-    b.driver.replicaOf(0)!.quarantine(new Error("to be copied"));
+    b.driver.replicaOf(0)!.recovery.quarantine(new Error("to be copied"));
     await world.run(world.nowMs + 20_000, () => b.driver.handoff.transfersFinished > 0);
     expect(b.driver.handoff.transfersFinished).toBe(1);
     a.crash({ powerCut: false });

@@ -126,7 +126,7 @@ test("a read that waits for a stalled write returns its row even if a snapshot t
   for (let i = 0; i < 30; i++) await put(n2, "a", i);
   await pass(1_500);
   cluster.network.healAll();
-  await until(() => n1.driver.replicaOf(0)!.transferring);
+  await until(() => n1.driver.replicaOf(0)!.recovery.transferring);
   const resumeReads = stall("reads");
   resumeWrites();
   await untilCleared(0);
@@ -151,7 +151,7 @@ test.each(["during", "after"])(
       for (const [key, version] of Object.entries(versions))
         if (version! <= group.version && group.get(key) === undefined) missing.push(key);
     });
-    replica.quarantine(new Error("for a test"));
+    replica.recovery.quarantine(new Error("for a test"));
     await untilCleared(SYSTEM_PARTITION);
     if (when === "after") await until(() => replica.consensus.canVote);
     resume();

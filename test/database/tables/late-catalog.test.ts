@@ -229,7 +229,7 @@ describe.each([
       n1.disk.clear();
     } else {
       const replica = n1.driver.replicaOf(SYSTEM_PARTITION)!;
-      replica.quarantine(new Error("for a test"));
+      replica.recovery.quarantine(new Error("for a test"));
       const records = () =>
         n1.disk.rowsNow(replica.family, { gte: Uint8Array.of(1), lt: Uint8Array.of(2), limit: Infinity });
       await until(() => Buffer.from(records().at(-1)?.key ?? []).includes(lastRecord));

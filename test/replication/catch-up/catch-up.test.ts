@@ -210,7 +210,7 @@ describe("a replica that may not vote until it gets a snapshot with a higher bal
     const replica = node.driver.replicaOf(0)!;
     const ballot: Ballot = { round, nodeId: node.nodeId, boot: 1 };
     replica.catchUp.needTransfer({ index: replica.consensus.lastIndex, ballot });
-    replica.quarantine(new Error("for a test"));
+    replica.recovery.quarantine(new Error("for a test"));
   }
 
   /** Hides all progress reports except those of the leader, n1, so that replicas request snapshots from n1. */

@@ -175,7 +175,7 @@ describe("a snapshot transfer to a lagging replica", () => {
       if (from === scene.away.nodeId && message.kind === "transferChunk") replies.push(message);
     };
     const replica = scene.away.driver.replicaOf(0)!;
-    replica.beginTransfer();
+    replica.recovery.beginTransfer();
     const request = { kind: "transferRequest", partition: 0, epoch: 1, transferId: 7 } as const;
     replica.catchUp.receive(scene.leader.nodeId, request);
     await scene.pass(100);

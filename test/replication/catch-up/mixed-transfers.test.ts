@@ -31,7 +31,7 @@ beforeEach(async () => {
   await pass(200);
   await putAll(1);
   await pass(3_000);
-  replica().quarantine(new Error("for a test"));
+  replica().recovery.quarantine(new Error("for a test"));
 });
 
 const pass = (ms: number) => world.run(world.nowMs + ms);

@@ -51,7 +51,7 @@ async function startTransfer(chunkBytesMax: number) {
   };
   const receiver = cluster.nodeOf("n3");
   const replica = receiver.driver.replicaOf(0)!;
-  replica.quarantine(new Error("for a test"));
+  replica.recovery.quarantine(new Error("for a test"));
   await world.run(world.nowMs + 10_000, () => requests.length > 0);
 
   const { log } = source.driver.replicaOf(0)!;

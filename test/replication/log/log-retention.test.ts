@@ -183,8 +183,8 @@ describe("trimming the log", () => {
     const { lastIndex, lastBallot } = replica.consensus;
     scene.node.disk.readMs = 50;
     replica.log.trim(replica, Infinity);
-    replica.beginTransfer();
-    replica.finishTransfer({ index: lastIndex, ballot: lastBallot }, [], NEVER_SPLIT);
+    replica.recovery.beginTransfer();
+    replica.recovery.finishTransfer({ index: lastIndex, ballot: lastBallot }, [], NEVER_SPLIT);
     await scene.pass(500);
     expect(scene.log.firstIndex).toBe(lastIndex + 1);
     expect(scene.trimmedOperations).toEqual([]);

@@ -42,14 +42,14 @@ test("the cache alone serves no strong read, and no read that would miss an ackn
 
 test("a replica quarantined for corruption does not serve reads from the cache (M7)", async () => {
   const { follower } = await threeNodes();
-  follower.driver.replicaOf(0)!.quarantine(new Error("block checksum mismatch"));
+  follower.driver.replicaOf(0)!.recovery.quarantine(new Error("block checksum mismatch"));
   expect(cachedX(follower)).toBeUndefined();
 });
 
 test("a replica quarantined for corruption reports no data version, so stream readers fall back to polling", async () => {
   const { driver } = (await threeNodes()).follower;
   expect(driver.versionOf(0)).toBeGreaterThan(0);
-  driver.replicaOf(0)!.quarantine(new Error("block checksum mismatch"));
+  driver.replicaOf(0)!.recovery.quarantine(new Error("block checksum mismatch"));
   expect(driver.versionOf(0)).toBeUndefined();
 });
 

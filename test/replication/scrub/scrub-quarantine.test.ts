@@ -199,7 +199,7 @@ test("a partition keeps accepting writes when its leader is quarantined as corru
   // Make the replica believe that it accepted entries that no other node has, so that only new writes can unblock it.
   const { lastIndex, lastBallot } = replicaOf(leader);
   leader.driver.replicaOf(0)!.catchUp.needTransfer({ index: lastIndex + 2, ballot: lastBallot });
-  leader.driver.replicaOf(0)!.quarantine(new Error("for a test"));
+  leader.driver.replicaOf(0)!.recovery.quarantine(new Error("for a test"));
   for (let i = 0; i < 4; i++) await put(fixture, i, i, others[i % 2]);
   await world.run(world.nowMs + 8_000);
   expect(replicaOf(leader).canVote).toBe(true);
@@ -210,7 +210,7 @@ test("a corrupt replica that had accepted entries that no peer has is rebuilt ev
   const leader = nodes.find((node) => replicaOf(node).isLeading)!;
   const { lastIndex, lastBallot } = replicaOf(leader);
   leader.driver.replicaOf(0)!.catchUp.needTransfer({ index: lastIndex + 40, ballot: lastBallot });
-  leader.driver.replicaOf(0)!.quarantine(new Error("for a test"));
+  leader.driver.replicaOf(0)!.recovery.quarantine(new Error("for a test"));
   await world.run(world.nowMs + 12_000);
   expect(replicaOf(leader).canVote).toBe(true);
   expect(replicaOf(leader).lastIndex).toBeLessThan(lastIndex + 10);
@@ -240,7 +240,7 @@ test("a replica that lost its data takes its peers' log, even if its own is long
     8_000,
     others[0]!.driver.write(0, encodeCommand({ kind: "put", key: "x", value: 100 }), {}),
   );
-  leader.driver.replicaOf(0)!.quarantine(new Error("for a test"));
+  leader.driver.replicaOf(0)!.recovery.quarantine(new Error("for a test"));
   const before = replicaOf(others[0]!).promised;
   cutOff(false);
   await world.run(world.nowMs + 8_000);
@@ -264,7 +264,7 @@ test("a replica that is found corrupt while it fetches missed log entries switch
   for (const { nodeId } of nodes.slice(0, 2)) cluster.network.cut(nodeId, victim.nodeId, false);
   await Promise.all(nodes.slice(0, 2).map((node) => cluster.startNode(node)));
   await world.run(world.nowMs + 60_000, () => (cluster.network.delivered["caughtUp"] ?? 0) > 3);
-  victim.driver.replicaOf(0)!.quarantine(new Error("for a test"));
+  victim.driver.replicaOf(0)!.recovery.quarantine(new Error("for a test"));
   await world.run(world.nowMs + 8_000);
   expect(replicaOf(victim).canVote).toBe(true);
   expect(await readAll(fixture, victim)).toEqual(expected);

@@ -34,7 +34,7 @@ export class Learner {
       const replica = replicaOn(this.node);
       if (replica?.consensus.canVote !== true) return;
       if (this.cancelsMoves) this.leave();
-      else replica.quarantine(FALSE_ALARM);
+      else replica.recovery.quarantine(FALSE_ALARM);
     });
   }
 

@@ -60,7 +60,7 @@ export class TransferFaults {
       if (node === this.#victim && this.#context.shouldInject("silentWitness", 0.4, node.nodeId))
         await this.#silenceWitness(node, voters);
       else if (node === this.#victim && this.#context.shouldInject("quarantine", 0.6, node.nodeId))
-        replicaOn(node)!.quarantine(FALSE_ALARM);
+        replicaOn(node)!.recovery.quarantine(FALSE_ALARM);
       else this.#injectSoon("isolate", node, nextBetween(random, 300, 1_500));
     });
   }
