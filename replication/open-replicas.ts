@@ -141,11 +141,11 @@ export class OpenReplicas implements TwinHost {
     });
   }
 
-  /** Stops the twins. Resolves when they no longer use the store, and no replica is being opened. */
+  /** Stops the twins and scrubs. Resolves when they no longer use the store, and no replica is being opened. */
   stop(): Promise<void> {
     this.#isStopped = true;
     return this.#changes.take(async () => {
-      await Promise.all(Array.from(this.values(), ({ twin }) => twin.stop()));
+      await Promise.all(Array.from(this.values(), (replica) => replica.stop()));
     });
   }
 

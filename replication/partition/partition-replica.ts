@@ -375,6 +375,12 @@ export class PartitionReplica {
     await Promise.all([this.twin.stop(), this.catchUp.close(), this.scrub.close(), this.log.close()]);
   }
 
+  /** Cancels the twin's and the scrub's work at shutdown. Call only if no more turns will run. */
+  async stop(): Promise<void> {
+    this.#applied.dropHeldBack();
+    await Promise.all([this.twin.stop(), this.scrub.close()]);
+  }
+
   /**
    * Settles every waiting request. Call only if no more turns will run, because later writes would not see the effects
    * of writes still in flight.

@@ -78,6 +78,26 @@ describe("a scrub (background comparison) of three healthy replicas", () => {
     expect((await scrub(fixture, fixture.nodes[0]))?.replicas).toHaveLength(3);
   });
 
+  test.each([0, 1])(
+    "ends as soon as a node stops, without hashing the rest of its rows (node %i)",
+    async (i) => {
+      const fixture = await threeNodes(1);
+      const { world, nodes } = fixture;
+      await write(fixture, {
+        kind: "putAll",
+        keys: Array.from({ length: 640 }, (_, n) => `k${n}`),
+        value: 1,
+      });
+      const { background, clock, driver } = nodes[i]!;
+      vi.spyOn(background, "pacer").mockReturnValue(() => clock.sleep(1_000));
+      void nodes[0].driver.scrub(0);
+      await world.run(world.nowMs + 1_500);
+      await world.within(2_000, driver.stop());
+      await world.run(world.nowMs + 15_000);
+      expect(driver.counters.rowsHashed).toBe(0);
+    },
+  );
+
   test("compares every row of all three and finds no difference", async () => {
     const fixture = await threeNodes(1);
     await fill(fixture, 30);
