@@ -1,6 +1,7 @@
 /** Reads from a RocksDB database, either live or from a snapshot taken when the view was created. */
 import type RocksDB from "rocksdb-native";
 import { compareBytes } from "../../core/bytes.js";
+import { StoreClosedError } from "../errors.js";
 import { NativeReader } from "./native-batches.js";
 import { scanRange } from "./native-scan.js";
 import { ReadBatcher, type ReadBatcherOptions } from "./read-batcher.js";
@@ -28,14 +29,17 @@ export class RocksView implements Snapshot {
   }
 
   get(family: Family, key: Uint8Array): Promise<Uint8Array | undefined> {
+    if (this.#closing !== undefined) return Promise.reject(new StoreClosedError());
     return this.#gather.get(family, key);
   }
 
   getMany(family: Family, keys: readonly Uint8Array[]): Promise<(Uint8Array | undefined)[]> {
+    if (this.#closing !== undefined) return Promise.reject(new StoreClosedError());
     return this.#gather.getMany(family, keys);
   }
 
   async scan(family: Family, range: Range): Promise<Row[]> {
+    if (this.#closing !== undefined) throw new StoreClosedError();
     if (range.limit <= 0 || compareBytes(range.gte, range.lt) >= 0) return [];
     // Give each scan its own session. The iterator reads the session's column family asynchronously, and other reads
     // switch the family of the shared session.
@@ -47,7 +51,7 @@ export class RocksView implements Snapshot {
     });
   }
 
-  /** Waits for reads in flight, then releases the database. No reads may be started afterwards. */
+  /** Waits for reads in flight, then releases the database. New reads reject with StoreClosedError. */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;

@@ -270,3 +270,21 @@ describe("a RocksDB store on a full disk", () => {
     await again.close();
   });
 });
+
+it("a store closes while a snapshot is still being read, and refuses the later reads", async () => {
+  const store = await openStore(directory);
+  await store.write([put(0, "a", "1")], { sync: "none" });
+  const snapshot = store.snapshot();
+  const reads = [
+    () => snapshot.get(0, bytes("a")),
+    () => snapshot.getMany(0, [bytes("a")]),
+    () => snapshot.scan(0, { gte: bytes("a"), lt: bytes("b"), limit: 1 }),
+  ];
+  const readers = Promise.allSettled(
+    reads.map(async (read) => {
+      for (;;) await read();
+    }),
+  );
+  await store.close();
+  expect(await readers).toMatchObject(reads.map(() => ({ reason: { code: "StoreClosed" } })));
+});
