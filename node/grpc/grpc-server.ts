@@ -12,7 +12,7 @@ import {
   type ServiceDefinition,
   type UntypedServiceImplementation,
 } from "@grpc/grpc-js";
-import type { Http2Server, ServerHttp2Stream } from "node:http2";
+import type { Http2Server, Http2Session, ServerHttp2Stream } from "node:http2";
 import type { Clock } from "../../core/clock.js";
 import { MESSAGE_BYTES_MAX } from "../../proto/services.js";
 import { listenProblem } from "../listener.js";
@@ -101,6 +101,8 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
           (one) => new TlsAcceptor(one, tls, "h2", intake?.unauthenticated),
         );
       intake?.start(server);
+      for (const one of http2ServersOf(server))
+        one.on("session", (session) => skipPingsWhile(() => ended !== undefined, session));
       // A failure needs no warning here, because gRPC clients try every address of a name.
       await listenOnOtherLoopback(http2ServersOf(server)[0]!, options.host);
       return bound;
@@ -123,6 +125,19 @@ export function serveBare(server: Http2Server, methods: BareMethods): void {
   });
 }
 
+/**
+ * Makes keepalive pings succeed without sending them. Node.js cannot ping a session that is closing, so grpc-js would
+ * treat a draining connection as dead and abort its calls.
+ */
+function skipPingsWhile(isDraining: () => boolean, session: Http2Session): void {
+  const ping = session.ping.bind(session);
+  session.ping = ((callback: (error: Error | null) => void) => {
+    if (!isDraining()) return ping(callback);
+    process.nextTick(callback, null);
+    return true;
+  }) as Http2Session["ping"];
+}
+
 function bind(server: Server, options: GrpcServerOptions): Promise<{ port: number }> {
   const { host, port } = options;
   const address = host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
@@ -142,17 +157,18 @@ function bind(server: Server, options: GrpcServerOptions): Promise<{ port: numbe
 
 function shutDown(server: Server, options: GrpcServerOptions): Promise<void> {
   for (const service of options.services) service.drain?.();
-  return new Promise((resolve, reject) => {
+  return new Promise<void>((resolve, reject) => {
     const cancel = options.clock.after(options.shutdownGraceMs, () => {
       server.forceShutdown();
       // Close the sockets too, because a closed session's socket otherwise stays open until the other end closes it.
       options.intake?.unauthenticated.closeAll();
+      // Do not wait for `tryShutdown`. It never calls back if a session was destroyed just before it was called.
+      resolve();
     });
     server.tryShutdown((error) => {
       cancel();
-      options.intake?.stop();
       if (error) reject(error);
       else resolve();
     });
-  });
+  }).finally(() => options.intake?.stop());
 }

@@ -1,5 +1,7 @@
 import { status } from "@grpc/grpc-js";
-import { afterEach, describe, expect, it } from "vitest";
+import { once } from "node:events";
+import { connect, type ServerHttp2Stream } from "node:http2";
+import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { SystemClock } from "../../../core/system.js";
 import { createGrpcServer } from "../../../node/grpc/grpc-server.js";
 import { databaseMethods, MESSAGE_BYTES_MAX } from "../../../proto/services.js";
@@ -58,5 +60,46 @@ describe("the gRPC server", () => {
     await fixture.server.stop();
     expect(await call).toMatchObject({ code: expect.any(Number) as number });
     await cut;
+  });
+});
+
+describe("a gRPC server that is stopping", () => {
+  const GRACE_MS = 60_000;
+
+  /** Starts a server with fake timers and opens one call to it. `stream` is the server's end of that call. */
+  async function withOpenCall() {
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+    onTestFinished(() => void vi.useRealTimers());
+    let stream!: ServerHttp2Stream;
+    const server = createGrpcServer({
+      host: "127.0.0.1",
+      port: 0,
+      services: [],
+      bareMethods: new Map([["/call", (accepted) => (stream = accepted).respond()]]),
+      clock: new SystemClock(),
+      shutdownGraceMs: GRACE_MS,
+    });
+    const client = connect(`http://127.0.0.1:${(await server.start()).port}`);
+    onTestFinished(() => client.destroy());
+    const call = client.request({ ":path": "/call", "content-type": "application/grpc" });
+    await once(call.resume(), "response");
+    return { server, stream };
+  }
+
+  it("keeps a call open when a keepalive ping comes due", async () => {
+    const { server, stream } = await withOpenCall();
+    const stopped = server.stop();
+    await vi.advanceTimersByTimeAsync(GRACE_MS - 1);
+    expect(stream.destroyed).toBe(false);
+    stream.end();
+    await stopped;
+  });
+
+  it("does not wait forever for a connection that has just broken", async () => {
+    const { server, stream } = await withOpenCall();
+    stream.session!.destroy();
+    const stopped = server.stop();
+    await vi.advanceTimersByTimeAsync(GRACE_MS);
+    await expect(stopped).resolves.toBeUndefined();
   });
 });
