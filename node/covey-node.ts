@@ -2,6 +2,7 @@
  * The composition root of a process. It opens the data directory (which holds the node's identity), gives the runtime
  * (`runtime/node-runtime.ts`) real sockets and files, and adds the ports, the metrics and the monitor.
  */
+import { warnIfSlowToStop } from "../core/async/slow-stop.js";
 import type { StartError } from "../core/start-error.js";
 import { VERSION } from "../core/version.js";
 import type { GossipDriver } from "../gossip/gossip-driver.js";
@@ -157,7 +158,7 @@ class CoveyNode implements RunningNode {
     this.#heartbeat = heartbeat;
     secretLoader?.start();
     this.#cleanups.push(
-      () => heartbeat.stop(),
+      () => warnIfSlowToStop(this.#context, "disk heartbeat", heartbeat.stop()),
       async () => await secretLoader?.stop(),
       () => this.#endpoints.stop(),
       async () => this.#storeQueries.close(),

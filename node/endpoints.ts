@@ -40,6 +40,7 @@ import type { Ports } from "./listener.js";
 import { gateInterceptor } from "./grpc/grpc-gate.js";
 import { openGate } from "./composition/open-gate.js";
 import type { TopologyAdmin } from "../cluster/topology/topology-admin.js";
+import { warnIfSlowToStop } from "../core/async/slow-stop.js";
 import { pause } from "../core/async/pause.js";
 
 export interface EndpointsOptions extends ProcessContext {
@@ -198,14 +199,14 @@ export class Endpoints {
       shutdownGraceMs,
     });
     const { port } = await server.start();
-    this.#cleanups.push(() => server.stop());
+    this.#cleanups.push(() => warnIfSlowToStop(this.#options, "gRPC server", server.stop()));
     this.#drains.push(async () => {
       const untilMs = clock.monotonicMs() + shutdownGraceMs;
       server.drain();
       while (runner.requestsInFlight > 0 && clock.monotonicMs() < untilMs) await pause(clock, DRAIN_POLL_MS);
     });
     transport.start();
-    this.#cleanups.push(() => transport.stop());
+    this.#cleanups.push(() => warnIfSlowToStop(this.#options, "peer streams", transport.stop()));
     return port;
   }
 
@@ -241,7 +242,8 @@ export class Endpoints {
       ? { port: config.httpPort }
       : await server.start(config.httpHost, config.httpPort);
     let ended: Promise<void> | undefined;
-    const stop = (): Promise<void> => (ended ??= server.stop());
+    const stop = (): Promise<void> =>
+      (ended ??= warnIfSlowToStop(this.#options, "HTTP server", server.stop()));
     this.#drains.push(stop);
     this.#cleanups.push(stop);
     return { port, server };
@@ -294,7 +296,7 @@ export class Endpoints {
       },
     });
     const { port } = await server.start(config.adminHost, config.adminPort);
-    this.#cleanups.push(() => server.stop());
+    this.#cleanups.push(() => warnIfSlowToStop(this.#options, "admin server", server.stop()));
     return port;
   }
 

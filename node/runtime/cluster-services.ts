@@ -4,6 +4,7 @@
  */
 import { randomTableKey } from "../../access/sealing/table-keyring.js";
 import { roomForTwins } from "../../cluster/changes/split-plan.js";
+import { warnIfSlowToStop } from "../../core/async/slow-stop.js";
 import { Background } from "../../core/background.js";
 import { CoveyError } from "../../core/errors.js";
 import {
@@ -280,8 +281,11 @@ export class ClusterServices {
     this.majority.stop();
     // Stop the database and replication concurrently. The database's background jobs may be waiting for an unreachable
     // majority (for example, when all nodes are stopping), and stopping replication unblocks them.
-    await Promise.all([this.#database?.stop(), this.replication.stop()]);
-    await this.topology.stop();
+    await Promise.all([
+      warnIfSlowToStop(this.#options, "database", this.#database?.stop()),
+      warnIfSlowToStop(this.#options, "replication", this.replication.stop()),
+    ]);
+    await warnIfSlowToStop(this.#options, "topology", this.topology.stop());
   }
 
   /**

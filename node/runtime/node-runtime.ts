@@ -11,6 +11,7 @@ import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import type { NodeId } from "../../core/ids.js";
 import { pause } from "../../core/async/pause.js";
+import { warnIfSlowToStop } from "../../core/async/slow-stop.js";
 import { REMOVED_FROM_CLUSTER, StartError, type StartProblem } from "../../core/start-error.js";
 import { reached } from "../../core/reached.js";
 import { CAPACITY_TOPIC } from "../../database/capacity/grant-exchange.js";
@@ -231,9 +232,9 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
   async stop(): Promise<void> {
     this.#stopping = true;
     this.#ready = false;
-    await this.#serving;
-    await this.drain.stop();
-    await this.#finishRequests();
+    await warnIfSlowToStop(this.#context, "startup", this.#serving);
+    await warnIfSlowToStop(this.#context, "leadership handover", this.drain.stop());
+    await warnIfSlowToStop(this.#context, "client requests", this.#finishRequests());
     for (const end of this.#cleanups.reverse()) await end();
   }
 
@@ -288,7 +289,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
     this.#gossip = gossip;
     this.#cleanups.push(async () => {
       await gossip.leave();
-      await gossip.stop();
+      await warnIfSlowToStop(this.#context, "gossip", gossip.stop());
     });
   }
 
@@ -400,8 +401,8 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
   async #openStore(): Promise<CachedStore> {
     const store = await this.nodeStore.open();
     this.#cleanups.push(async () => {
-      await this.nodeStore.stop();
-      await store.close();
+      await warnIfSlowToStop(this.#context, "store queries", this.nodeStore.stop());
+      await warnIfSlowToStop(this.#context, "store", store.close());
     });
     return (this.#store = store);
   }

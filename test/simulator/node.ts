@@ -50,6 +50,8 @@ const STORE_REPLY_MS = 2;
 const STORE_QUERY_BYTES = 150;
 const REOPEN_MS_MAX = 400;
 const DRAIN_POLL_MS = 20;
+/** A shutdown that takes this long is considered hung. The limit allows for a slow disk. */
+const STOP_SECONDS_MAX = 60;
 const NEVER_ABORTED = new AbortController().signal;
 
 /** What the nodes of a cluster share. */
@@ -263,6 +265,12 @@ export class SimulatedNode extends SimulatedProcess {
     const { runtime, identity } = this.#parts;
     this.#isStopping = true;
     clock.deliver(() => {
+      // Count ticks, so that time spent paused does not count.
+      let seconds = 0;
+      clock.every(1_000, () => {
+        if (++seconds === STOP_SECONDS_MAX)
+          this.#cluster.world.fail(new Error(`${this.name} did not stop within ${seconds} s`));
+      });
       runtime
         .stop()
         .then(() => identity.close())

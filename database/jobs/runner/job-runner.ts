@@ -2,6 +2,7 @@
 import { backoffMs } from "../../../core/async/backoff.js";
 import { CoveyError } from "../../../core/errors.js";
 import { pause } from "../../../core/async/pause.js";
+import { warnIfSlowToStop } from "../../../core/async/slow-stop.js";
 import { nextBetween } from "../../../core/random.js";
 import type { Job, JobContext, JobHandle, Task } from "./job.js";
 import { TaskRunner, type JobStats } from "./task-runner.js";
@@ -53,7 +54,11 @@ export class JobRunner<T extends Task = Task> implements JobHandle<T> {
     this.#stopListening = undefined;
     this.#tasks.stop();
     this.#queue.clear();
-    await Promise.all([this.#polling, ...this.#running.values()]);
+    await warnIfSlowToStop(
+      this.#context,
+      `job ${this.#job.name}`,
+      Promise.all([this.#polling, ...this.#running.values()]),
+    );
   }
 
   async poll(): Promise<void> {
