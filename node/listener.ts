@@ -142,7 +142,7 @@ function reasonOf({ code, message }: NodeJS.ErrnoException, flag: string): strin
 
 /**
  * Stops accepting connections, closes idle ones immediately, and closes the others once their responses are sent. After
- * `graceMs`, it destroys the remaining connections and calls `cut`. Resolves when all are closed.
+ * `graceMs`, it destroys the remaining connections and calls `cut`. Resolves when all are closed, or after `graceMs`.
  */
 export function closeServer(
   server: Server,
@@ -155,6 +155,7 @@ export function closeServer(
     const cancel = clock.after(graceMs, () => {
       server.closeAllConnections();
       cut();
+      resolve();
     });
     server.close((error) => {
       cancel();
