@@ -1,4 +1,4 @@
-/** Prepares a request for the dispatcher: finds the token to route it by, and gives a write its operation id. */
+/** Computes routing tokens, assigns operation ids to writes, and passes requests to the dispatcher. */
 import { asBuffer } from "../core/bytes.js";
 import type { Clock } from "../core/clock.js";
 import { newId } from "../core/system.js";

@@ -141,7 +141,7 @@ export class OpenReplicas implements TwinHost {
     });
   }
 
-  /** Stops the twins and scrubs. Resolves when they no longer use the store, and no replica is being opened. */
+  /** Waits for replicas that are still opening, then cancels all scrubs and split copies and waits for them to end. */
   stop(): Promise<void> {
     this.#isStopped = true;
     return this.#changes.take(async () => {

@@ -7,7 +7,7 @@ interface Context {
   readonly logger: { warn(fields: object, message: string): void };
 }
 
-/** Awaits `stopped`, and logs a warning that names `part` if that takes more than five seconds. */
+/** Waits for a component to stop, and logs a warning if it takes more than five seconds. */
 export async function warnIfSlowToStop(
   { clock, logger }: Context,
   part: string,

@@ -375,7 +375,7 @@ export class PartitionReplica {
     await Promise.all([this.twin.stop(), this.catchUp.close(), this.scrub.close(), this.log.close()]);
   }
 
-  /** Cancels the twin's and the scrub's work at shutdown. Call only if no more turns will run. */
+  /** Cancels any scrub or split copy in progress. Call only at shutdown, after the turn scheduler has stopped. */
   async stop(): Promise<void> {
     this.#applied.dropHeldBack();
     await Promise.all([this.twin.stop(), this.scrub.close()]);

@@ -16,7 +16,7 @@ interface ReplicaRecoveryOptions {
   readonly log: Pick<LogRetention, "reset">;
   readonly catchUp: Pick<CatchUp, "needTransfer">;
   readonly isClosed: () => boolean;
-  /** Stops the replica from voting, and settles its waiting requests. */
+  /** Stops the replica from voting, and fails or redirects its pending requests. */
   readonly loseVote: () => void;
   readonly wake: () => void;
 }
@@ -24,7 +24,7 @@ interface ReplicaRecoveryOptions {
 export class ReplicaRecovery {
   readonly #options: ReplicaRecoveryOptions;
   #transferring = false;
-  /** True while the data on disk cannot be trusted, until a transfer replaces it. */
+  /** Set when the data on disk is found to be corrupt. Cleared when a transfer replaces it. */
   #isQuarantined = false;
 
   constructor(options: ReplicaRecoveryOptions) {

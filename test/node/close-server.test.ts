@@ -6,7 +6,7 @@ import { SystemClock } from "../../core/system.js";
 import { closeServer } from "../../node/listener.js";
 
 it("closing an HTTP server ends after the grace period, even if a socket never closes", async () => {
-  // Without its listener, node:http does not know the socket and cannot close it.
+  // Remove the built-in listener so that node:http never tracks the socket and cannot close it.
   const server = createServer().removeAllListeners("connection");
   await once(server.listen(0, "127.0.0.1"), "listening");
   const client = connect((server.address() as AddressInfo).port, "127.0.0.1");

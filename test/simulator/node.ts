@@ -265,7 +265,7 @@ export class SimulatedNode extends SimulatedProcess {
     const { runtime, identity } = this.#parts;
     this.#isStopping = true;
     clock.deliver(() => {
-      // Count ticks, so that time spent paused does not count.
+      // Count timer ticks instead of elapsed time, so that a paused process does not time out.
       let seconds = 0;
       clock.every(1_000, () => {
         if (++seconds === STOP_SECONDS_MAX)
