@@ -7,9 +7,12 @@
  * write load causes no false alarms. The leader runs the scrub, because its request arrives before any entry that could
  * take a replica past that index.
  *
+ * A partition with a single replica has nothing to compare. It is still read, which verifies the store's checksums.
+ *
  * Sources: Dynamo, section 4.7 (Merkle trees); Bairavasundaram et al., "An Analysis of Data Corruption in the Storage
  * Stack", FAST 2008 (motivation). Rules R9, R15, R18.
  */
+import { backoffMs } from "../../core/async/backoff.js";
 import { batchesOf } from "../../core/batches.js";
 import { firstIdOf, type LogIndex, type NodeId, type PartitionId } from "../../core/ids.js";
 import { tokenOf } from "../../core/token.js";
@@ -33,7 +36,10 @@ import type { ScrubSource } from "./scrub-source.js";
 
 /** Number of indexes to try before giving up, since a replica may already be past the first one. */
 const ATTEMPTS = 3;
-/** Delay before scrubbing a partition again after a scrub failed or found differences. */
+/**
+ * Delay before scrubbing a partition again after a scrub failed or found differences. It doubles with every retry that
+ * reads the partition, up to the scrub interval.
+ */
 const RETRY_MS = 60_000;
 /**
  * Overhead added to each row's size when batching repairs. It also keeps a message's row count within the transport's
@@ -66,6 +72,7 @@ interface ScrubbedReplica {
 interface ScrubRun {
   readonly replica: ScrubbedReplica;
   readonly epoch: number;
+  /** 0 until the replicas have been asked for their trees. */
   id: number;
   /** The peers that have not replied to the current request yet. */
   readonly waiting: Map<NodeId, Waiting>;
@@ -81,6 +88,8 @@ export class Scrub {
   readonly #context: NodeContext;
   readonly #replicas: () => Iterable<ScrubbedReplica>;
   readonly #dueMs = new Map<PartitionId, number>();
+  /** Number of retries of each partition since its last clean scrub. */
+  readonly #retries = new Map<PartitionId, number>();
   #current: ScrubRun | undefined;
   #running: Promise<unknown> = Promise.resolve();
   #lastId: number;
@@ -142,7 +151,7 @@ export class Scrub {
 
   /** Postpones a partition's scrub, because another node has just scrubbed it. */
   scrubbedElsewhere(partition: PartitionId): void {
-    this.#postpone(partition, this.#context.settings.scrubIntervalMs);
+    this.#scheduleNext(partition);
   }
 
   onReply(from: NodeId, reply: AnyScrubReply): void {
@@ -173,8 +182,18 @@ export class Scrub {
     return dueMs;
   }
 
-  #postpone(partition: PartitionId, byMs: number): void {
-    this.#dueMs.set(partition, this.#context.clock.monotonicMs() + byMs);
+  #scheduleNext(partition: PartitionId): void {
+    const { clock, settings } = this.#context;
+    this.#retries.delete(partition);
+    this.#dueMs.set(partition, clock.monotonicMs() + settings.scrubIntervalMs);
+  }
+
+  #scheduleRetry(partition: PartitionId, { wasRead }: { readonly wasRead: boolean }): void {
+    const { clock, settings } = this.#context;
+    const retries = this.#retries.get(partition) ?? 0;
+    const delayMs = backoffMs({ minMs: RETRY_MS, maxMs: settings.scrubIntervalMs }, retries);
+    if (wasRead) this.#retries.set(partition, retries + 1);
+    this.#dueMs.set(partition, clock.monotonicMs() + delayMs);
   }
 
   /**
@@ -204,20 +223,19 @@ export class Scrub {
     const report = await this.#compare(scrub);
     await this.#send(scrub, this.#replicasOf(replica), { rows: [], last: true, quarantine: false });
     this.#current = undefined;
-    const { counters, settings } = this.#context;
+    const { counters } = this.#context;
     if (report === undefined) counters.scrubsGivenUp++;
     else counters.scrubs++;
-    const again = report === undefined || report.differences > 0;
-    this.#postpone(
-      replica.partition,
-      again ? Math.min(RETRY_MS, settings.scrubIntervalMs) : settings.scrubIntervalMs,
-    );
+    if (report?.differences === 0) this.#scheduleNext(replica.partition);
+    else this.#scheduleRetry(replica.partition, { wasRead: scrub.id !== 0 });
     return report;
   }
 
   async #compare(scrub: ScrubRun): Promise<ScrubReport | undefined> {
     const { consensus, partition } = scrub.replica;
     if (consensus.configuration.voters.length > 1) return undefined;
+    const treesNeeded = replicasOf(consensus.configuration).length === 1 ? 1 : 2;
+    if (this.#replicasOf(scrub.replica).length < treesNeeded) return undefined;
     let atLeast: LogIndex = 0;
     for (let attempt = 0; attempt < ATTEMPTS && !this.#stopped; attempt++) {
       // The leader's uncommitted entries are about to be committed, so use its last index.
@@ -230,7 +248,7 @@ export class Scrub {
       atLeast = Math.max(atLeast, ...[...replies.values()].map((reply) => reply.appliedIndex));
       const own = replies.get(this.#context.self);
       if (atLeast > appliedIndex) continue;
-      if (own === undefined || trees.length < 2) return undefined;
+      if (own === undefined || trees.length < treesNeeded) return undefined;
       const [, first] = trees[0]!;
       const leaves = new Set(trees.flatMap(([, { tree }]) => differingLeaves(first.tree, tree)));
       const replicas = trees.map(([nodeId]) => nodeId);

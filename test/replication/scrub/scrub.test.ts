@@ -173,6 +173,67 @@ describe("a scrub (background comparison) of three healthy replicas", () => {
   });
 });
 
+describe("scheduled scrubs do not keep rereading a partition", () => {
+  const MINUTE_MS = 60_000;
+  const settings = { scrubIntervalMs: 10 * MINUTE_MS };
+
+  /** Runs a scrub at once. Returns how many minutes later each further scrub reads the partition. */
+  async function rereadMinutes(world: World, node: ReplicaNode, minutes: number): Promise<number[]> {
+    await world.within(MINUTE_MS, node.driver.scrub(0));
+    const startMs = world.nowMs;
+    const source = node.driver.replicaOf(0)!.scrub;
+    const reply = source.reply.bind(source);
+    const reads: number[] = [];
+    const spy = vi.spyOn(source, "reply").mockImplementation((from, request) => {
+      if (request.kind === "scrubRequest") reads.push(Math.round((world.nowMs - startMs) / MINUTE_MS));
+      return reply(from, request);
+    });
+    await world.run(startMs + minutes * MINUTE_MS);
+    spy.mockRestore();
+    return reads;
+  }
+
+  test("a partition with a single replica is read once per interval", async () => {
+    const world = new World(1);
+    const shape = { nodeCount: 1, partitionCount: 1, replicationFactor: 1 };
+    const cluster = new ReplicaCluster(world, { ...shape, settings });
+    await cluster.start();
+    await world.run(world.nowMs + 3_000);
+    const node = cluster.nodes[0]!;
+    expect(await rereadMinutes(world, node, 21)).toEqual([10, 20]);
+    expect(node.driver.counters.scrubsGivenUp).toBe(0);
+  });
+
+  test("a replica is not read while all the others are down", async () => {
+    const fixture = await threeNodes(1, settings);
+    const { world, nodes } = fixture;
+    await fill(fixture, 10);
+    for (const node of nodes.slice(1)) node.crash({ powerCut: false });
+    await world.run(world.nowMs + 3_000);
+    expect(await rereadMinutes(world, nodes[0], 4)).toEqual([]);
+    // These attempts cost nothing, so they do not back off.
+    await fixture.cluster.startNode(nodes[1]);
+    const reply = vi.spyOn(nodes[0].driver.replicaOf(0)!.scrub, "reply");
+    await world.run(world.nowMs + 1.5 * MINUTE_MS);
+    expect(reply).toHaveBeenCalled();
+  });
+
+  test("retries back off while a difference cannot be repaired, and a clean scrub resets the delay", async () => {
+    const fixture = await threeNodes(1, settings);
+    const { world, nodes } = fixture;
+    await fill(fixture, 10);
+    nodes[2].crash({ powerCut: false });
+    await world.run(world.nowMs + 3_000);
+    const flip = () => flipBit(world, nodes[1], { family: 0, key: keyOf("k7"), bit: 50 });
+    await flip();
+    expect(await rereadMinutes(world, nodes[0], 26)).toEqual([1, 3, 7, 15, 25]);
+    await flip();
+    expect(await scrub(fixture, nodes[0])).toMatchObject({ differences: 0 });
+    await flip();
+    expect(await rereadMinutes(world, nodes[0], 2)).toEqual([1]);
+  });
+});
+
 test("entries committed while a scrub pauses a replica are applied afterward, even if another pause follows at once", async () => {
   const fixture = await threeNodes(5);
   const { world, nodes } = fixture;
