@@ -243,7 +243,7 @@ const replication = {
   hintBytesMax: size("64MiB", {
     range: ["64KiB", "64GiB"],
     summary: "Limit per partition for log entries kept for unavailable replicas",
-    cost: "Beyond it, the replica needs a copy of the whole partition. On disk, a node needs up to this value times the number of its partitions.",
+    cost: "Beyond it, the replica needs a copy of the whole partition. On disk, a node needs up to this value times the number of its partitions. While it sends a copy, it may exceed the limit by the size of that copy.",
   }),
   standInAfterMs: duration("1m", {
     range: ["1s", "30d"],

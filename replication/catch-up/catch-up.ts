@@ -50,6 +50,8 @@ import { isUrgent, transferStep } from "./urgency.js";
 const PULL_DELAY_MS = 300;
 /** Timeout for a request to a peer. */
 const REPLY_MS = 3_000;
+/** How long to wait for entries from a snapshot's source before copying the partition again. */
+const SOURCE_WAIT_MS = 3 * REPLY_MS;
 /**
  * If peers keep offering snapshots that lack entries we accepted, we wait this long and then ask a peer to start a new
  * ballot.
@@ -119,6 +121,11 @@ export class CatchUp {
   /** When we first received a snapshot that lacked entries we had accepted, or undefined if that has not happened. */
   #shortSinceMs: number | undefined;
   #installing: Installing | undefined;
+  /**
+   * The source of the snapshot that was just installed, and when we last made progress with it. It keeps the entries
+   * after the snapshot, which other peers may have trimmed (R17).
+   */
+  #copiedFrom: { readonly peer: NodeId; atMs: number } | undefined;
   #unreadableCopies = 0;
   readonly #source: TransferSource;
   /** True while the next request for entries waits for its turn. */
@@ -211,6 +218,8 @@ export class CatchUp {
       this.#offers.delete(this.#asked.peer);
       this.#finishAsking();
     }
+    if (this.#copiedFrom !== undefined && nowMs - this.#copiedFrom.atMs > SOURCE_WAIT_MS)
+      this.#copiedFrom = undefined;
     if (this.#asked !== undefined || this.#isYielding) return;
     const best = this.#bestPeer();
     if (this.#transferWanted) {
@@ -220,7 +229,7 @@ export class CatchUp {
     }
     if (!this.#replica.consensus.canVote) return;
     const isBehind = best !== undefined && best.commitIndex > this.#replica.consensus.commitIndex;
-    const source = isBehind ? best.peer : this.#standIn();
+    const source = isBehind ? (this.#snapshotSource() ?? best.peer) : this.#standIn();
     if (source === undefined) {
       this.#behindSinceMs = undefined;
       this.#smallestLag = Infinity;
@@ -242,6 +251,11 @@ export class CatchUp {
   /** Bytes of rows received by the current transfer, or 0 if none is running. */
   get transferredBytes(): number {
     return this.#installing?.bytes ?? 0;
+  }
+
+  /** The last index that can be trimmed without making a peer's transfer start over, or Infinity. */
+  get trimLimit(): LogIndex {
+    return this.#source.trimLimit;
   }
 
   /** Stops sending and serving requests. Resolves when the work in flight has finished. */
@@ -324,6 +338,15 @@ export class CatchUp {
     return sourceFor(self, configuration, isAble);
   }
 
+  /** Returns the source of the snapshot that was just installed, if it can be asked for entries. */
+  #snapshotSource(): NodeId | undefined {
+    const peer = this.#copiedFrom?.peer;
+    if (peer === undefined || this.#skippedPeers.has(peer)) return undefined;
+    return isReplica(this.#replica.consensus.configuration, peer) && this.#context.transport.isLinked(peer)
+      ? peer
+      : undefined;
+  }
+
   /** Returns a stand-in that holds the next entry we need. Used when no reachable replica is ahead of us. */
   #standIn(): NodeId | undefined {
     const next = this.#replica.consensus.commitIndex + 1;
@@ -353,6 +376,7 @@ export class CatchUp {
   #sendEntries(to: NodeId, message: CatchUpRequest): void {
     const { consensus, visibleIndex } = this.#replica;
     if (!consensus.canVote) return;
+    this.#source.entriesRequested(to, message.fromIndex);
     // Send only entries that were committed and written before the read began. Later ones may have been replaced since.
     this.#replica.log.read(message.fromIndex).then(({ entries, trimmed }) => {
       const committed = entries.filter((entry) => entry.index <= visibleIndex);
@@ -375,8 +399,15 @@ export class CatchUp {
     if (this.#asked?.peer !== from || this.#asked.transferId !== undefined) return;
     this.#finishAsking();
     const last = message.entries.at(-1)?.index ?? 0;
+    const { self, clock } = this.#context;
+    if (this.#copiedFrom?.peer === from) {
+      if (message.entries.length === 0) this.#copiedFrom = undefined;
+      else if (last < message.commitIndex) this.#copiedFrom.atMs = clock.monotonicMs();
+    }
     if (message.trimmed) {
-      this.#transferWanted = true;
+      // Do not throw away a copy just because its source was slow to reply, unless clients are waiting.
+      if (this.#copiedFrom === undefined || isUrgent(this.#context, this.#replica, self))
+        this.#transferWanted = true;
       return;
     }
     if (this.#replica.consensus.conflictsWith(message.entries)) {
@@ -512,6 +543,7 @@ export class CatchUp {
       { sync: "always" },
     );
     handoff.transfersFinished++;
+    this.#copiedFrom = { peer: from, atMs: this.#context.clock.monotonicMs() };
     this.#unreadableCopies = 0;
     this.#installing = undefined;
     this.#transferWanted = false;

@@ -37,8 +37,8 @@ import {
 } from "../log/records.js";
 import { transferStep } from "./urgency.js";
 
-/** Idle time after which a snapshot is closed. */
-const SNAPSHOT_IDLE_MS = 30_000;
+/** A receiver that is silent for this long loses its snapshot, and the entries that were kept for it. */
+const RECEIVER_IDLE_MS = 30_000;
 /** A chunk is small enough to be read or written in a few milliseconds (S25). Its last row may exceed the size. */
 const CHUNK_ROWS_MAX = 512;
 const CHUNK_BYTES_MAX = 128 * 1024;
@@ -63,6 +63,7 @@ interface OutgoingTransfer {
   readonly applied: Promise<Applied>;
   readonly startMs: number;
   usedMs: number;
+  sentBytes: number;
   /** Average size of the rows that the last scan found. */
   rowBytes: number;
   /** Number of reads in progress. The snapshot stays open until they finish. */
@@ -70,6 +71,15 @@ interface OutgoingTransfer {
   /** True once no more requests are expected. */
   ended: boolean;
   closed: boolean;
+}
+
+/** A node that is copying a snapshot, or fetching the entries after it. */
+interface Receiver {
+  /** The node needs the entries after this index. */
+  index: LogIndex;
+  usedMs: number;
+  /** Size of the rows that it has been sent. */
+  readonly sentBytes: number;
 }
 
 /** The room that is left in a chunk. */
@@ -93,6 +103,7 @@ export class TransferSource {
   readonly #replica: TransferredReplica;
   /** Open snapshots, keyed by receiver. A node that starts a new transfer has abandoned its previous one. */
   readonly #serving = new Map<NodeId, OutgoingTransfer>();
+  readonly #receivers = new Map<NodeId, Receiver>();
   /** Chunks that are being read and sent. */
   readonly #sending = new Set<Promise<void>>();
 
@@ -108,10 +119,35 @@ export class TransferSource {
     void sent.then(() => this.#sending.delete(sent));
   }
 
-  /** Closes idle snapshots. Called about once a second. */
+  /** Records that a peer asked for the entries from `fromIndex` on. */
+  entriesRequested(from: NodeId, fromIndex: LogIndex): void {
+    const receiver = this.#receivers.get(from);
+    if (receiver === undefined) return;
+    receiver.index = fromIndex - 1;
+    receiver.usedMs = this.#context.clock.monotonicMs();
+  }
+
+  /**
+   * The last index that can be trimmed without making a receiver start over, or Infinity (R17). The entries kept for a
+   * receiver may exceed the size limit on hints by the size of its copy. Beyond that, a new copy is cheaper.
+   */
+  get trimLimit(): LogIndex {
+    const { log, consensus } = this.#replica;
+    let limit = Infinity;
+    for (const { index, sentBytes } of this.#receivers.values()) {
+      const { bytes } = log.hintsAfter(index, consensus.commitIndex);
+      const fits = bytes <= this.#context.settings.hintBytesMax + sentBytes;
+      if (fits && index + 1 >= log.firstIndex) limit = Math.min(limit, index);
+    }
+    return limit;
+  }
+
+  /** Forgets idle receivers and closes their snapshots. Called about once a second. */
   maintain(nowMs: number): void {
     for (const [to, serving] of this.#serving)
-      if (nowMs - serving.usedMs > SNAPSHOT_IDLE_MS) this.#endServing(to, serving);
+      if (nowMs - serving.usedMs > RECEIVER_IDLE_MS) this.#endServing(to, serving);
+    for (const [to, { usedMs }] of this.#receivers)
+      if (nowMs - usedMs > RECEIVER_IDLE_MS) this.#receivers.delete(to);
   }
 
   /** Resolves when all reads have finished. Do not call `receive` afterwards. */
@@ -132,12 +168,14 @@ export class TransferSource {
       serving.usedMs = this.#context.clock.monotonicMs();
       const applied = await serving.applied;
       const shown = { appliedIndex: applied.index, appliedBallot: applied.ballot };
+      this.#receivers.set(to, { index: applied.index, usedMs: serving.usedMs, sentBytes: serving.sentBytes });
       const overdue = this.#isOverdue(serving, applied.index);
       await transferStep(this.#context, this.#replica, { receiver: to, overdue }, async () => {
         const { rows, last: isStateSent } = await this.#nextRows(serving, request.afterKey);
         const last =
           isStateSent && (await this.#addRecentOperations(rows, serving, applied.index, request.afterKey));
         this.#send(to, transferId, { rows, ...shown, last, refused: false, overdue });
+        for (const { key, value } of rows) serving.sentBytes += key.length + value.length;
         if (last) this.#endServing(to, serving);
       });
     } finally {
@@ -147,8 +185,8 @@ export class TransferSource {
   }
 
   /**
-   * The receiver will need the entries after the snapshot, which are kept only as hints (R17). If the transfer outlasted
-   * them, it would have to start over, again and again.
+   * The receiver will need the entries after the snapshot, and only so many are kept (R17). A transfer that stayed
+   * slower than the writes would have to start over, again and again.
    */
   #isOverdue({ startMs }: OutgoingTransfer, appliedIndex: LogIndex): boolean {
     const { background, clock, settings } = this.#context;
@@ -178,6 +216,7 @@ export class TransferSource {
       applied: snapshot.get(this.#replica.family, APPLIED_KEY).then(decodeApplied),
       startMs: nowMs,
       usedMs: nowMs,
+      sentBytes: 0,
       rowBytes: Infinity,
       reading: 0,
       ended: false,

@@ -6,6 +6,8 @@
  * limit, after which the replica needs a transfer. The operations in trimmed entries move to compact records, which are
  * kept until this replica has known them for the whole operation window, so that retries are still recognized (R11).
  *
+ * The source of a transfer keeps the entries after its snapshot beyond those limits (see transfer-source.ts).
+ *
  * An entry's age is this node's wall clock minus the leader's timestamp (R24). It therefore survives restarts, and a
  * wrong clock costs a transfer or some disk space, never data. Measuring the replica's absence on the monotonic clock
  * was rejected because a restart would reset it. A node that has just started knows nothing about its peers, so it
@@ -67,6 +69,7 @@ interface LogOwner {
   readonly consensus: Pick<Replica, "partition" | "lastIndex" | "tail">;
   readonly operations: OperationTable;
   readonly visibleIndex: LogIndex;
+  readonly catchUp: { readonly trimLimit: LogIndex };
   readonly recovery: { readonly transferring: boolean };
   readFailed(error: unknown): void;
 }
@@ -144,7 +147,7 @@ export class LogRetention {
    */
   async read(fromIndex: LogIndex): Promise<{ entries: LogEntry[]; trimmed: boolean }> {
     if (fromIndex < this.#firstIndex) return { entries: [], trimmed: true };
-    const limit = entriesPerScan(this.#lastIndex() - this.#firstIndex + 1, this.#bytes, READ_COUNT_MAX);
+    const limit = this.#entriesPerScan(READ_COUNT_MAX);
     const range = { gte: logKey(fromIndex), lt: LOG_END, limit };
     const rows = await this.#context.store.scan(this.#family, range);
     const entries: LogEntry[] = [];
@@ -200,12 +203,15 @@ export class LogRetention {
     this.#findOldestHint(replica, allApplied);
     const cut = this.#cutBySize(replica, allApplied) ?? this.#cutByAge(replica);
     const first = this.#firstIndex;
-    if (cut === undefined || cut.last < first) return;
-    this.#trimming = this.#trimTo(replica, cut, allApplied).then(
+    if (cut === undefined) return;
+    const last = Math.min(cut.last, Math.max(allApplied, replica.catchUp.trimLimit));
+    if (last < first) return;
+    const batchCount = this.#entriesPerScan(TRIM_COUNT_MAX);
+    this.#trimming = this.#trimTo(replica, { ...cut, last }, allApplied).then(
       () => {
         this.#trimming = undefined;
         // Continue immediately, because the log can grow by more than one batch per second.
-        if (this.#firstIndex === first + TRIM_COUNT_MAX) this.trim(replica, appliedEverywhere);
+        if (this.#firstIndex >= first + batchCount) this.trim(replica, appliedEverywhere);
       },
       (error: unknown) => {
         this.#trimming = undefined;
@@ -218,6 +224,10 @@ export class LogRetention {
   async close(): Promise<void> {
     this.#closed = true;
     await this.#trimming;
+  }
+
+  #entriesPerScan(countMax: number): number {
+    return entriesPerScan(this.#lastIndex() - this.#firstIndex + 1, this.#bytes, countMax);
   }
 
   #cutBySize(replica: LogOwner, allApplied: LogIndex): TrimPlan | undefined {
@@ -321,7 +331,11 @@ export class LogRetention {
 
   async #onDisk(cut: TrimPlan): Promise<TrimmedEntries> {
     const first = this.#firstIndex;
-    const range = { gte: logKey(first), lt: logKey(cut.last + 1), limit: TRIM_COUNT_MAX };
+    const range = {
+      gte: logKey(first),
+      lt: logKey(cut.last + 1),
+      limit: this.#entriesPerScan(TRIM_COUNT_MAX),
+    };
     const operations: KnownOperation[] = [];
     let bytes = 0;
     let last = first - 1;

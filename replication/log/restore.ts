@@ -60,7 +60,8 @@ export interface Restored {
   readonly hasLostLog?: boolean;
 }
 
-const WHOLE_LOG = { gte: LOG_START, lt: LOG_END, limit: 1_000 };
+/** A page takes about 50 MB if every entry holds an item of the largest size. */
+const WHOLE_LOG = { gte: LOG_START, lt: LOG_END, limit: 128 };
 /** Higher than any real ballot. */
 const BALLOT_UNKNOWN: Ballot = { round: Infinity, nodeId: "", boot: 0 };
 

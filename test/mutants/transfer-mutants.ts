@@ -2,6 +2,7 @@
 import { caughtBy, patch, type Mutant, type Patch } from "./mutant.js";
 
 const CATCH_UP = "replication/catch-up/catch-up.ts";
+const SOURCE = "replication/catch-up/transfer-source.ts";
 
 /**
  * Some mutants let two transfers overlap. The checks on each chunk's applied index and first key would reject the
@@ -59,20 +60,32 @@ export const TRANSFER_MUTANTS: readonly Mutant[] = [
   mutant(
     "R11",
     "a transfer skips an operation between two chunks",
-    patch(
-      "replication/catch-up/transfer-source.ts",
-      "indexOfLogKey(afterKey) + 1",
-      "indexOfLogKey(afterKey) + 2",
-    ),
+    patch(SOURCE, "indexOfLogKey(afterKey) + 1", "indexOfLogKey(afterKey) + 2"),
   ),
   mutant(
     "R11",
     "a second snapshot skips the operations that were trimmed since the first",
-    patch(
-      "replication/catch-up/transfer-source.ts",
-      "if (!isOperationsKey(afterKey)) return [];",
-      "return [];",
-    ),
+    patch(SOURCE, "if (!isOperationsKey(afterKey)) return [];", "return [];"),
+  ),
+  mutant(
+    "R17",
+    "a long transfer loses the entries after its snapshot",
+    patch(CATCH_UP, "return this.#source.trimLimit;", "return Infinity;"),
+  ),
+  mutant(
+    "R17",
+    "a long transfer starts over although its source has the entries",
+    patch(CATCH_UP, "this.#snapshotSource() ?? best.peer", "best.peer"),
+  ),
+  mutant(
+    "R17",
+    "a long transfer waits forever for its source's entries",
+    patch(CATCH_UP, "SOURCE_WAIT_MS = 3 * REPLY_MS", "SOURCE_WAIT_MS = Infinity"),
+  ),
+  mutant(
+    "R17",
+    "a long transfer lets its source's log grow without limit",
+    patch(SOURCE, "if (fits && index", "if (index"),
   ),
   mutant(
     "R38",

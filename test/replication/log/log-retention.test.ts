@@ -1,4 +1,4 @@
-import { describe, expect, it, test } from "vitest";
+import { describe, expect, it, onTestFinished, test, vi } from "vitest";
 import type { AttemptResult } from "../../../replication/partition/request.js";
 import { encodeWriteEntry } from "../../../replication/consensus/entry.js";
 import { findOperation } from "../../../replication/log/log-retention.js";
@@ -18,7 +18,9 @@ import {
 } from "../../../replication/log/records.js";
 import { DEFAULT_REPLICA_SETTINGS } from "../../../replication/consensus/replica-settings.js";
 import { NEVER_SPLIT } from "../../../replication/log/range-record.js";
+import { BATCH_BYTES_MAX } from "../../../replication/message-limits.js";
 import type { ReplicationSettings } from "../../../replication/settings.js";
+import type { Row } from "../../../storage/store.js";
 import { MemoryStore } from "../../support/memory-store.js";
 import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
 import type { ReplicaNode } from "../../simulator/log/replica-node.js";
@@ -383,4 +385,22 @@ describe("the stored result of an earlier write, looked up for a retry", () => {
   it("is not found if neither the log nor a deduplication record has it", async () => {
     expect(await find(new MemoryStore({ partitionCount: 1 }), 3, "one")).toBeUndefined();
   });
+});
+
+test("a trim reads large entries a few megabytes at a time", async () => {
+  const scene = await new Scene(3, { hintWindowMs: 20_000 }).start();
+  scene.cluster.nodes[2]!.crash({ powerCut: false });
+  const key = "k".repeat(200_000);
+  for (let value = 0; value < 60; value++)
+    await scene.world.within(
+      8_000,
+      scene.node.driver.write(0, encodeCommand({ kind: "put", key, value }), {}),
+    );
+  const scan = vi.spyOn(MemoryStore.prototype, "scan");
+  onTestFinished(() => scan.mockRestore());
+  await scene.pass(40_000);
+  expect(scene.node.driver.replicaOf(0)!.log.bytes).toBe(0);
+  const pages = await Promise.all(scan.mock.results.map(({ value }) => value as Promise<Row[]>));
+  const bytes = pages.map((rows) => rows.reduce((sum, { value }) => sum + value.length, 0));
+  expect(Math.max(...bytes)).toBeLessThan(1.5 * BATCH_BYTES_MAX);
 });
