@@ -253,7 +253,7 @@ export class CatchUp {
     return this.#installing?.bytes ?? 0;
   }
 
-  /** The last index that can be trimmed without making a peer's transfer start over, or Infinity. */
+  /** Trimming past this log index would force a peer to restart its transfer. Infinity if there is no limit. */
   get trimLimit(): LogIndex {
     return this.#source.trimLimit;
   }
@@ -338,7 +338,7 @@ export class CatchUp {
     return sourceFor(self, configuration, isAble);
   }
 
-  /** Returns the source of the snapshot that was just installed, if it can be asked for entries. */
+  /** Returns the peer that sent the snapshot we just installed, if it is still a replica and is responding. */
   #snapshotSource(): NodeId | undefined {
     const peer = this.#copiedFrom?.peer;
     if (peer === undefined || this.#skippedPeers.has(peer)) return undefined;
@@ -405,7 +405,7 @@ export class CatchUp {
       else if (last < message.commitIndex) this.#copiedFrom.atMs = clock.monotonicMs();
     }
     if (message.trimmed) {
-      // Do not throw away a copy just because its source was slow to reply, unless clients are waiting.
+      // The snapshot's source may still have these entries, so wait for it unless clients need this replica now.
       if (this.#copiedFrom === undefined || isUrgent(this.#context, this.#replica, self))
         this.#transferWanted = true;
       return;

@@ -37,7 +37,7 @@ import {
 } from "../log/records.js";
 import { transferStep } from "./urgency.js";
 
-/** A receiver that is silent for this long loses its snapshot, and the entries that were kept for it. */
+/** Idle timeout for a receiver. When it expires, we close the snapshot and stop holding back log trimming. */
 const RECEIVER_IDLE_MS = 30_000;
 /** A chunk is small enough to be read or written in a few milliseconds (S25). Its last row may exceed the size. */
 const CHUNK_ROWS_MAX = 512;
@@ -73,12 +73,12 @@ interface OutgoingTransfer {
   closed: boolean;
 }
 
-/** A node that is copying a snapshot, or fetching the entries after it. */
+/** A peer that is downloading our snapshot, or catching up from our log afterward. */
 interface Receiver {
-  /** The node needs the entries after this index. */
+  /** The peer still needs every log entry after this index. */
   index: LogIndex;
   usedMs: number;
-  /** Size of the rows that it has been sent. */
+  /** Snapshot bytes sent so far. */
   readonly sentBytes: number;
 }
 
@@ -119,7 +119,7 @@ export class TransferSource {
     void sent.then(() => this.#sending.delete(sent));
   }
 
-  /** Records that a peer asked for the entries from `fromIndex` on. */
+  /** Updates a receiver's position and resets its idle timeout when it requests log entries. */
   entriesRequested(from: NodeId, fromIndex: LogIndex): void {
     const receiver = this.#receivers.get(from);
     if (receiver === undefined) return;
@@ -128,8 +128,8 @@ export class TransferSource {
   }
 
   /**
-   * The last index that can be trimmed without making a receiver start over, or Infinity (R17). The entries kept for a
-   * receiver may exceed the size limit on hints by the size of its copy. Beyond that, a new copy is cheaper.
+   * Trimming past this log index would force a receiver to start over (R17). Infinity if there is no limit. We keep up
+   * to `hintBytesMax` plus the snapshot bytes sent so far. Beyond that, sending a new snapshot is cheaper.
    */
   get trimLimit(): LogIndex {
     const { log, consensus } = this.#replica;
@@ -185,8 +185,8 @@ export class TransferSource {
   }
 
   /**
-   * The receiver will need the entries after the snapshot, and only so many are kept (R17). A transfer that stayed
-   * slower than the writes would have to start over, again and again.
+   * The receiver will need the entries after the snapshot, but log retention is limited (R17). If the transfer were
+   * throttled below the write rate, it would restart forever.
    */
   #isOverdue({ startMs }: OutgoingTransfer, appliedIndex: LogIndex): boolean {
     const { background, clock, settings } = this.#context;

@@ -6,7 +6,7 @@
  * limit, after which the replica needs a transfer. The operations in trimmed entries move to compact records, which are
  * kept until this replica has known them for the whole operation window, so that retries are still recognized (R11).
  *
- * The source of a transfer keeps the entries after its snapshot beyond those limits (see transfer-source.ts).
+ * During a transfer, the source may exceed those limits to keep the entries its receiver needs (transfer-source.ts).
  *
  * An entry's age is this node's wall clock minus the leader's timestamp (R24). It therefore survives restarts, and a
  * wrong clock costs a transfer or some disk space, never data. Measuring the replica's absence on the monotonic clock

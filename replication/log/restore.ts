@@ -60,7 +60,7 @@ export interface Restored {
   readonly hasLostLog?: boolean;
 }
 
-/** A page takes about 50 MB if every entry holds an item of the largest size. */
+/** The limit keeps a page to about 50 MB when each entry holds a 400 KB item. */
 const WHOLE_LOG = { gte: LOG_START, lt: LOG_END, limit: 128 };
 /** Higher than any real ballot. */
 const BALLOT_UNKNOWN: Ballot = { round: Infinity, nodeId: "", boot: 0 };

@@ -72,7 +72,7 @@ interface ScrubbedReplica {
 interface ScrubRun {
   readonly replica: ScrubbedReplica;
   readonly epoch: number;
-  /** 0 until the replicas have been asked for their trees. */
+  /** The id of the current attempt, or 0 if no request has been sent yet. */
   id: number;
   /** The peers that have not replied to the current request yet. */
   readonly waiting: Map<NodeId, Waiting>;
@@ -88,7 +88,7 @@ export class Scrub {
   readonly #context: NodeContext;
   readonly #replicas: () => Iterable<ScrubbedReplica>;
   readonly #dueMs = new Map<PartitionId, number>();
-  /** Number of retries of each partition since its last clean scrub. */
+  /** Per-partition retry count for the backoff. A clean scrub resets it. */
   readonly #retries = new Map<PartitionId, number>();
   #current: ScrubRun | undefined;
   #running: Promise<unknown> = Promise.resolve();

@@ -4,11 +4,11 @@ import type { ReplicationSettings } from "../../../replication/settings.js";
 import { Scene, SHORT_LOG } from "./scene.js";
 
 const HINT_BYTES = 1_000;
-/** About 60 kB, which take a minute to copy. */
+/** About 60 kB of rows, so that a transfer takes about a minute. */
 const KEYS = Array.from({ length: 600 }, (_, i) => String(i).padStart(90));
 const CHUNK_MS = 100;
 
-/** Runs until the third node has begun a slow transfer. */
+/** Sets up a cluster whose third node has just started receiving a snapshot over a slow link. */
 async function beginTransfer(settings: Partial<ReplicationSettings> = {}) {
   const scene = await new Scene({ ...SHORT_LOG, hintBytesMax: HINT_BYTES, ...settings }).start();
   const { cluster, away, leader } = scene;
@@ -27,7 +27,7 @@ async function beginTransfer(settings: Partial<ReplicationSettings> = {}) {
       return true;
     }
     if (from !== sourceId) return false;
-    // Make the source seem to lag behind the other peer, which trims its log as usual.
+    // Understate the source's commit index, so that the peer with the trimmed log looks like the better choice.
     if (message.kind === "digest")
       for (const partition of message.partitions)
         Object.assign(partition, { commitIndex: Math.max(0, partition.commitIndex - 5) });

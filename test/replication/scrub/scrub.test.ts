@@ -177,7 +177,7 @@ describe("scheduled scrubs do not keep rereading a partition", () => {
   const MINUTE_MS = 60_000;
   const settings = { scrubIntervalMs: 10 * MINUTE_MS };
 
-  /** Runs a scrub at once. Returns how many minutes later each further scrub reads the partition. */
+  /** Runs one scrub, then returns the start times of the scrubs that follow, in minutes since the first. */
   async function rereadMinutes(world: World, node: ReplicaNode, minutes: number): Promise<number[]> {
     await world.within(MINUTE_MS, node.driver.scrub(0));
     const startMs = world.nowMs;
@@ -211,7 +211,7 @@ describe("scheduled scrubs do not keep rereading a partition", () => {
     for (const node of nodes.slice(1)) node.crash({ powerCut: false });
     await world.run(world.nowMs + 3_000);
     expect(await rereadMinutes(world, nodes[0], 4)).toEqual([]);
-    // These attempts cost nothing, so they do not back off.
+    // Skipped scrubs do not increase the backoff, so the next one runs soon after a peer returns.
     await fixture.cluster.startNode(nodes[1]);
     const reply = vi.spyOn(nodes[0].driver.replicaOf(0)!.scrub, "reply");
     await world.run(world.nowMs + 1.5 * MINUTE_MS);
