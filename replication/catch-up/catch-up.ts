@@ -70,6 +70,7 @@ const NOTHING: Applied = { index: 0, ballot: BALLOT_NONE };
 interface CatchingUpReplica extends TransferredReplica {
   readonly operations: OperationTable;
   readonly visibleIndex: LogIndex;
+  readonly writer: { readonly unsyncedBytes: number; afterDurable(callback: () => void): void };
   /**
    * True while the replica does not know what it has promised or accepted. No transfer starts in this state, because it
    * would restore the vote too early.
@@ -128,8 +129,8 @@ export class CatchUp {
   #copiedFrom: { readonly peer: NodeId; atMs: number } | undefined;
   #unreadableCopies = 0;
   readonly #source: TransferSource;
-  /** True while the next request for entries waits for its turn. */
-  #isYielding = false;
+  /** True while the next request for entries waits for its turn, or for the disk. */
+  #isPaused = false;
   /** The fewest entries that this replica has been behind since it began to catch up. */
   #smallestLag = Infinity;
   /** Serializes the installation of chunks. */
@@ -220,7 +221,7 @@ export class CatchUp {
     }
     if (this.#copiedFrom !== undefined && nowMs - this.#copiedFrom.atMs > SOURCE_WAIT_MS)
       this.#copiedFrom = undefined;
-    if (this.#asked !== undefined || this.#isYielding) return;
+    if (this.#asked !== undefined || this.#isPaused) return;
     const best = this.#bestPeer();
     if (this.#transferWanted) {
       if (best !== undefined && !this.#replica.hasLostMemory)
@@ -360,10 +361,14 @@ export class CatchUp {
   // Catching up from log entries.
 
   #askEntries(peer: NodeId, nowMs: number): void {
-    const slots = this.#context.catchUpSlots;
-    if (this.#closed || this.#asked !== undefined || !slots.take()) return;
+    const { catchUpSlots: slots, settings } = this.#context;
+    const { consensus, writer } = this.#replica;
+    if (this.#closed || this.#asked !== undefined) return;
+    // Entries stay in memory until they are durable, so do not fetch them faster than the disk can write them (R20).
+    if (writer.unsyncedBytes > settings.consensus.windowBytesMax)
+      return this.#askAfter(peer, new Promise<void>((resolve) => writer.afterDurable(resolve)));
+    if (!slots.take()) return;
     this.#asked = { peer, atMs: nowMs, slots };
-    const { consensus } = this.#replica;
     const fromIndex = consensus.commitIndex + 1;
     this.#context.transport.send(peer, { kind: "catchUp", ...consensus.header, fromIndex });
   }
@@ -429,14 +434,20 @@ export class CatchUp {
    * shrinking. Otherwise it might never catch up.
    */
   #askForMore(peer: NodeId, lag: number): void {
-    const { self, background, clock, fail } = this.#context;
+    const { self, background } = this.#context;
     const isGaining = lag < this.#smallestLag;
     if (isGaining) this.#smallestLag = lag;
     const mayYield = isGaining && !isUrgent(this.#context, this.#replica, self);
-    this.#isYielding = true;
-    (mayYield ? background.begin("catch-up") : Promise.resolve())
+    this.#askAfter(peer, mayYield ? background.begin("catch-up") : Promise.resolve());
+  }
+
+  /** Pauses catch-up until `ready` resolves, then requests more entries. */
+  #askAfter(peer: NodeId, ready: Promise<unknown>): void {
+    const { clock, fail } = this.#context;
+    this.#isPaused = true;
+    ready
       .then(() => {
-        this.#isYielding = false;
+        this.#isPaused = false;
         if (!this.#closed && !this.#transferWanted)
           clock.atTurnEnd(() => this.#askEntries(peer, clock.monotonicMs()));
       })

@@ -64,7 +64,7 @@ interface HintRange {
   lastIndex: LogIndex;
   bytes: number;
   asked: { readonly peer: NodeId; readonly atMs: number } | undefined;
-  /** True while the catch-up rate limit delays the next request. */
+  /** True while the next request waits for the disk or for the catch-up rate limit. */
   resting: boolean;
 }
 
@@ -183,8 +183,13 @@ export class StandIns {
       kept.bytes += value.length;
       bytes += value.length;
     }
-    if (mutations.length > 0) this.#write(mutations);
-    if (bytes > 0 && kept.lastIndex < commitIndex) this.#askForMore(kept, from);
+    if (mutations.length === 0) return;
+    // Wait for the disk before fetching more, or the entries would pile up in memory (R20).
+    kept.resting = true;
+    this.#write(mutations, () => {
+      if (bytes > 0 && kept.lastIndex < commitIndex) this.#askForMore(kept, from);
+      else kept.resting = false;
+    });
   }
 
   #remember({ key, value }: Row): void {
@@ -272,7 +277,6 @@ export class StandIns {
 
   #askForMore(kept: HintRange, peer: NodeId): void {
     const { background, fail } = this.#context;
-    kept.resting = true;
     background
       .begin("catch-up")
       .then(() => {
@@ -327,8 +331,8 @@ export class StandIns {
     if (mutations.length > 0) this.#write(mutations);
   }
 
-  #write(mutations: readonly Mutation[]): void {
-    this.#context.store.write(mutations, { sync: "group" }).catch(this.#context.fail);
+  #write(mutations: readonly Mutation[], onDurable?: () => void): void {
+    this.#context.store.write(mutations, { sync: "group" }).then(onDurable).catch(this.#context.fail);
   }
 }
 

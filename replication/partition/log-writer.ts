@@ -20,23 +20,38 @@ export class LogWriter {
   readonly #options: LogWriterOptions;
   /** The latest turn with a write that is not durable yet. */
   #writing: Turn | undefined;
+  /** Bytes of entries appended since the replica opened, and how many of those are durable. */
+  #appendedBytes = 0;
+  #durableBytes = 0;
 
   constructor(options: LogWriterOptions) {
     this.#options = options;
   }
 
+  /** Total size of the entries that are being written and are not durable yet. */
+  get unsyncedBytes(): number {
+    return this.#appendedBytes - this.#durableBytes;
+  }
+
+  /** Calls `callback` when the latest write is durable, which may be at once. Never calls it if the store fails. */
+  afterDurable(callback: () => void): void {
+    if (this.#writing === undefined) callback();
+    else this.#writing.afterDurable.push(callback);
+  }
+
   write({ write, sendAfterWrite }: Output, turn: Turn): void {
     if (write === undefined) {
-      if (sendAfterWrite.length === 0) return;
       // The messages depend on writes from earlier turns, so hold them until those writes are durable.
-      if (this.#writing === undefined) this.#send(sendAfterWrite);
-      else this.#writing.afterDurable.push(() => this.#send(sendAfterWrite));
+      if (sendAfterWrite.length > 0) this.afterDurable(() => this.#send(sendAfterWrite));
       return;
     }
     this.#addMutations(write, turn);
+    const appendedBytes = this.#appendedBytes;
     turn.durable = true;
     this.#writing = turn;
     turn.afterDurable.push(() => {
+      // With `durability: os`, a turn that syncs a promise can finish after a later turn.
+      this.#durableBytes = Math.max(this.#durableBytes, appendedBytes);
       if (this.#writing === turn) this.#writing = undefined;
       this.#send(sendAfterWrite);
       this.#options.onDurable(write.mark);
@@ -53,6 +68,7 @@ export class LogWriter {
       const value = encodeLogEntry(entry);
       turn.mutations.push({ family, key: logKey(entry.index), value });
       log.appended(value.length);
+      this.#appendedBytes += value.length;
       operations.addLogged(entry);
     }
     if (promised !== undefined) {

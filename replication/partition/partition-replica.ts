@@ -41,6 +41,7 @@ export class PartitionReplica {
   readonly operations: OperationTable;
   readonly catchUp: CatchUp;
   readonly log: LogRetention;
+  readonly writer: LogWriter;
   readonly recovery: ReplicaRecovery;
   readonly scrub: ScrubSource;
   readonly twin: Twin;
@@ -50,7 +51,6 @@ export class PartitionReplica {
   readonly #positions: Positions;
   readonly #applied: AppliedState;
   readonly #locks: Locks;
-  readonly #writer: LogWriter;
   readonly #pipeline: WritePipeline;
   readonly #reads: StrongReads;
   readonly #currentReads: CurrentReads;
@@ -122,7 +122,7 @@ export class PartitionReplica {
       firstIndex: restored.firstIndex,
       bytes: restored.logBytes,
     });
-    this.#writer = new LogWriter({
+    this.writer = new LogWriter({
       family,
       log: this.log,
       operations: this.operations,
@@ -150,6 +150,7 @@ export class PartitionReplica {
         machine: options.machine,
         operations: this.operations,
         settings: context.settings,
+        writer: this.writer,
         load: (keys) => context.store.getMany(family, keys),
         cached: (key) => context.store.cache.get(family, key),
         loadOperation: (index, operationId) => this.log.findOperation(this, index, operationId),
@@ -461,7 +462,7 @@ export class PartitionReplica {
     if (output.lost) this.#lost();
     // Send these before replying to any write, so that a commit notice can share the reply's frame.
     for (const { to, message } of output.send) transport.send(to, this.#pipeline.traces.sent(message));
-    this.#writer.write(output, turn);
+    this.writer.write(output, turn);
     this.#pipeline.traces.flushed(turn, output.write !== undefined);
     const due = this.#applied.due(output.committed);
     if (due.length > 0) {

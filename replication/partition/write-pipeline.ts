@@ -17,6 +17,7 @@ import { OversizedError, PAYLOAD_BYTES_MAX } from "../message-limits.js";
 import type { LogEntry } from "../messages.js";
 import { OperationTable, type FoundOperation } from "../log/operation-table.js";
 import { lockKey, type Locks } from "../log/locks.js";
+import type { LogWriter } from "./log-writer.js";
 import { Overlay } from "./overlay.js";
 import { Pending, takeWhere } from "./pending.js";
 import { recoveryEpochOf } from "./positions.js";
@@ -64,6 +65,7 @@ export interface WritePipelineOptions {
   readonly machine: PartitionMachine;
   readonly operations: OperationTable;
   readonly settings: Pick<ReplicationSettings, "queueCountMax" | "queueBytesMax">;
+  readonly writer: Pick<LogWriter, "unsyncedBytes">;
   /** Reads the current stored values, including their versions. */
   readonly load: (keys: readonly Uint8Array[]) => Promise<(Uint8Array | undefined)[]>;
   /** Like `load`, for one key from the row cache. */
@@ -127,7 +129,9 @@ export class WritePipeline {
 
   submit(request: Request, settle: Settle): void {
     const { queueCountMax, queueBytesMax } = this.#options.settings;
-    if (this.#count >= queueCountMax || this.#bytes >= queueBytesMax)
+    // The followers can commit a write without us, but it stays in our memory until our own disk has it.
+    const bytes = Math.max(this.#bytes, this.#options.writer.unsyncedBytes);
+    if (this.#count >= queueCountMax || bytes >= queueBytesMax)
       return settle({ kind: "refused", error: throttled(`writes to ${groupName(this.#options.partition)}`) });
     this.#count++;
     this.#bytes += request.command.length;

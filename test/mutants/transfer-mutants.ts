@@ -68,6 +68,21 @@ export const TRANSFER_MUTANTS: readonly Mutant[] = [
     patch(SOURCE, "if (!isOperationsKey(afterKey)) return [];", "return [];"),
   ),
   mutant(
+    "R20",
+    "a replica fetches entries faster than its disk writes them",
+    patch(CATCH_UP, "writer.unsyncedBytes > settings.consensus.windowBytesMax", "false"),
+  ),
+  mutant(
+    "R20",
+    "a leader proposes entries faster than its disk writes them",
+    patch("replication/partition/write-pipeline.ts", "this.#options.writer.unsyncedBytes", "0"),
+  ),
+  mutant(
+    "R20",
+    "a stand-in fetches entries faster than its disk writes them",
+    patch("replication/catch-up/stand-ins.ts", "kept.resting = true;"),
+  ),
+  mutant(
     "R17",
     "a long transfer loses the entries after its snapshot",
     patch(CATCH_UP, "return this.#source.trimLimit;", "return Infinity;"),

@@ -105,6 +105,18 @@ describe("a node that keeps hints (missed log entries) for a replica that is dow
     expect(Math.max(...bytes)).toBeLessThan(1.5 * BATCH_BYTES_MAX);
   });
 
+  it("stops fetching entries while its disk is stalled", async () => {
+    const scene = new Scene({ chunkBytesMax: 1 });
+    await scene.missTen();
+    scene.standIn.disk.writeMs = 20_000;
+    await scene.put(50, 200);
+    await scene.pass(10_000);
+    expect(scene.kept).toBe(11);
+    scene.standIn.disk.writeMs = 0;
+    await scene.pass(20_000);
+    expect(scene.indexesOnDisk).toHaveLength(60);
+  });
+
   it("stores nothing while the replica has been down for only a short time", async () => {
     const scene = new Scene({ standInAfterMs: 60_000 });
     await scene.missTen();

@@ -68,6 +68,7 @@ export class Leader {
         range: () => WHOLE_RANGE,
         operations: this.operations,
         settings,
+        writer: { unsyncedBytes: 0 },
         load: (keys) => this.#load(keys),
         cached: (key) => (this.isCached ? this.#store.get(bytesToMapKey(key)) : MISS),
         loadOperation: async (_index, operationId) => this.logged.get(operationId),
