@@ -151,7 +151,8 @@ describe("a long scan", () => {
 
   it("takes turns with other searches, and stops at its deadline (V9)", async () => {
     const node = await slowNode();
-    await Promise.all([node.expectExact(node.near()), node.expectExact(node.near())]);
+    // Run many searches, because one that scans with another's query can still get the right result by chance.
+    await Promise.all(Array.from({ length: 10 }, () => node.expectExact(node.near())));
     await expect(node.search(node.near(), {}, { deadlineMs: node.clock.nowMs + 30 })).rejects.toThrow(
       "ran out of time",
     );
