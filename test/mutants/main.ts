@@ -56,9 +56,17 @@ let unjudged = 0;
 
 async function judge(mutant: Mutant): Promise<void> {
   const startedMs = performance.now();
-  const verdict = await runner.judge(mutant, range);
+  // Do not let one mutant's timeout or crash end the whole run and lose the seeds found so far.
+  const verdict = await runner
+    .judge(mutant, range)
+    .catch((error: unknown) => ({ kind: "error", error }) as const);
   const seconds = ((performance.now() - startedMs) / 1_000).toFixed();
   const label = `${mutant.rule.padEnd(9)} ${mutant.name}`;
+  if (verdict.kind === "error") {
+    unjudged++;
+    console.log(`ERROR    (${seconds} s), not judged: ${label}\n`, verdict.error);
+    return;
+  }
   if (verdict.kind === "survived") {
     survivors++;
     console.log(`SURVIVED ${range.seeds} seeds: ${label}`);
@@ -115,6 +123,6 @@ if (records) {
   );
 }
 if (survivors > 0) console.log(`${survivors} mutants survived`);
-if (unjudged > 0) console.log(`${unjudged} mutants were not judged, because the product itself fails`);
+if (unjudged > 0) console.log(`${unjudged} mutants were not judged; see ERROR or PRODUCT FAILS above`);
 if (survivors + unjudged === 0) console.log("every mutant was caught");
 else process.exitCode = 1;
