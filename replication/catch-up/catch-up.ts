@@ -129,7 +129,7 @@ export class CatchUp {
   #copiedFrom: { readonly peer: NodeId; atMs: number } | undefined;
   #unreadableCopies = 0;
   readonly #source: TransferSource;
-  /** True while the next request for entries waits for its turn, or for the disk. */
+  /** True while catch-up is throttled or waiting for the disk. */
   #isPaused = false;
   /** The fewest entries that this replica has been behind since it began to catch up. */
   #smallestLag = Infinity;

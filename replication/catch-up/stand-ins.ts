@@ -64,7 +64,7 @@ interface HintRange {
   lastIndex: LogIndex;
   bytes: number;
   asked: { readonly peer: NodeId; readonly atMs: number } | undefined;
-  /** True while the next request waits for the disk or for the catch-up rate limit. */
+  /** True while fetching is throttled or waiting for the disk. */
   resting: boolean;
 }
 

@@ -15,7 +15,7 @@ export interface ReplicaSettings {
   readonly quorumSilentMs: number;
   /** Maximum bytes of entries per Accept. At least one entry is always sent. */
   readonly acceptBytesMax: number;
-  /** Maximum unacknowledged bytes per follower. A replica that catches up has the same limit on unsynced bytes. */
+  /** Maximum unacknowledged bytes per follower. Catch-up also pauses when more than this is waiting for the disk. */
   readonly windowBytesMax: number;
   /** Maximum bytes of committed log kept in memory for replicas that lag slightly. */
   readonly tailBytesMax: number;

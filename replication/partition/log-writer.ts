@@ -33,7 +33,7 @@ export class LogWriter {
     return this.#appendedBytes - this.#durableBytes;
   }
 
-  /** Calls `callback` when the latest write is durable, which may be at once. Never calls it if the store fails. */
+  /** Runs `callback` once the latest write is durable, or immediately if it already is. Skipped if the write fails. */
   afterDurable(callback: () => void): void {
     if (this.#writing === undefined) callback();
     else this.#writing.afterDurable.push(callback);
@@ -50,7 +50,7 @@ export class LogWriter {
     turn.durable = true;
     this.#writing = turn;
     turn.afterDurable.push(() => {
-      // With `durability: os`, a turn that syncs a promise can finish after a later turn.
+      // With `durability: os`, writes can complete out of order, because only some of them wait for fsync.
       this.#durableBytes = Math.max(this.#durableBytes, appendedBytes);
       if (this.#writing === turn) this.#writing = undefined;
       this.#send(sendAfterWrite);

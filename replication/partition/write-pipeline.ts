@@ -129,7 +129,7 @@ export class WritePipeline {
 
   submit(request: Request, settle: Settle): void {
     const { queueCountMax, queueBytesMax } = this.#options.settings;
-    // The followers can commit a write without us, but it stays in our memory until our own disk has it.
+    // A write can commit on the followers' acks alone, but it uses memory here until we have synced it too.
     const bytes = Math.max(this.#bytes, this.#options.writer.unsyncedBytes);
     if (this.#count >= queueCountMax || bytes >= queueBytesMax)
       return settle({ kind: "refused", error: throttled(`writes to ${groupName(this.#options.partition)}`) });

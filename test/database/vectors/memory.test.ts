@@ -151,7 +151,7 @@ describe("a long scan", () => {
 
   it("takes turns with other searches, and stops at its deadline (V9)", async () => {
     const node = await slowNode();
-    // Run many searches, because one that scans with another's query can still get the right result by chance.
+    // With only two searches, mixing up their query vectors can still give the right results by chance.
     await Promise.all(Array.from({ length: 10 }, () => node.expectExact(node.near())));
     await expect(node.search(node.near(), {}, { deadlineMs: node.clock.nowMs + 30 })).rejects.toThrow(
       "ran out of time",

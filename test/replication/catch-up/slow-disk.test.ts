@@ -1,4 +1,4 @@
-/** A replica whose disk is slower than its link must not pile up log entries in memory (R20). */
+/** Log entries must not pile up in memory when the disk is slower than the network (R20). */
 import { expect, test } from "vitest";
 import { DEFAULT_REPLICA_SETTINGS } from "../../../replication/consensus/replica-settings.js";
 import { Scene } from "./scene.js";
