@@ -34,15 +34,19 @@ describe("a flipped bit on a node's disk", () => {
   it("in the synced part of the write-ahead log keeps the node out of quorums until it is rebuilt from its peers", async () => {
     const victim = 0;
     await write();
-    // Wait until the synced watermark has advanced far enough to cover the writes above.
-    const recorded = synced(victim);
-    await until("it is recorded as synced", async () => {
-      await write(LANES);
-      return synced(victim) > recorded + 1;
-    });
-    await nodes().kill(victim);
     const wal = newest(victim, ".log");
-    flip(wal, Math.floor(contentBytes(wal) / 3));
+    const offset = Math.floor(contentBytes(wal) / 3);
+    // Each update of the watermark records the sync that the previous update started, and one may be under way now.
+    // So only the third is sure to cover the offset.
+    for (let update = 0; update < 3; update++) {
+      const recorded = synced(victim);
+      await until("the watermark advances", async () => {
+        await write(LANES);
+        return synced(victim) > recorded;
+      });
+    }
+    await nodes().kill(victim);
+    flip(wal, offset);
     // Wipe the journal, which still holds these few writes and would repair the damage. Keep its first record, so that
     // only the watermark reveals the loss.
     const journal = join(nodes().dataDirectory(victim), "store", "journal");
