@@ -2,6 +2,7 @@
 import type { Load } from "./load-history.js";
 import {
   at,
+  isRetiring,
   lastOrdinal,
   percent,
   troubleOf,
@@ -54,13 +55,11 @@ function isRollingOut({ pods, revision }: Pods): boolean {
 }
 
 /** Whether the last pod has been decommissioned, or has not joined and is either unneeded or in the way of a rollout. */
-function isLastSpare({ set, cluster, policy, load, notes }: Situation): boolean {
+function isLastSpare(situation: Situation): boolean {
+  const { set, cluster, policy, load } = situation;
   const last = lastOrdinal(set);
   if (at(cluster.members, last) !== undefined) return false;
-  const claim = at(set.claims, last);
-  return (
-    (claim !== undefined && notes.retiring.includes(claim.uid)) || isRollingOut(set) || isLow(load, policy, 1)
-  );
+  return isRetiring(situation, last) || isRollingOut(set) || isLow(load, policy, 1);
 }
 
 /** Returns the reason to add a pod, if there is one. */

@@ -38,7 +38,7 @@ export function decide(situation: Situation<Cluster | NoCluster>): Decision {
   const decisions = [
     replaceStranded(known),
     resize(known, wanted),
-    discardRetired(known),
+    discardRetired(known, wanted),
     rebalanceIfEmpty(cluster),
     restartOutdated(known),
     unsettled(known),

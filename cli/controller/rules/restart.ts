@@ -8,6 +8,7 @@ import {
   describePod,
   isBeingDecommissioned,
   isProven,
+  isRetiring,
   lastOrdinal,
   wait,
   whyIrreplaceable,
@@ -76,6 +77,8 @@ function whyNotNow(situation: Situation, pod: Pod): string | undefined {
   if (isBeingDecommissioned(cluster, pod.ordinal)) return "it is being decommissioned";
   if (pod.phase === "silent") return describePod(set, pod.ordinal);
   if (pod.phase !== "ready") return undefined;
+  // The readiness probe takes a few seconds to notice that the nodes have left.
+  if (isRetiring(situation, pod.ordinal)) return "it has been decommissioned";
   const change = changeOf(cluster);
   if (change !== undefined) return change;
   for (let ordinal = set.firstOrdinal; ordinal <= lastOrdinal(set); ordinal++)

@@ -80,12 +80,13 @@ function whyNotDecommission({ set, cluster, policy }: Situation): string | undef
  * Deletes the claims of decommissioned pods. A later pod could not use them if their machine is gone, or if a node was
  * down when it left and so never learned that it may start over.
  */
-export function discardRetired({ set, cluster, notes }: Situation): Decision | undefined {
+export function discardRetired({ set, cluster, notes }: Situation, { pods }: Wanted): Decision | undefined {
   if (troubleOf(cluster) !== undefined) return undefined;
   for (const claim of set.claims) {
     if (at(cluster.members, claim.ordinal) !== undefined) continue;
     const pod = at(set.pods, claim.ordinal);
-    const isWanted = claim.ordinal <= lastOrdinal(set);
+    // A pod that is about to be removed keeps its claim until it is gone. Otherwise Kubernetes would create a new one.
+    const isWanted = claim.ordinal < set.firstOrdinal + Math.min(pods, set.replicas);
     if (claim.isDeleting && pod !== undefined && pod.phase !== "terminating")
       return { kind: "deletePod", pod, reason: "it starts over with a new volume" };
     if (!claim.isDeleting && notes.retiring.includes(claim.uid) && (isWanted || pod === undefined))

@@ -153,6 +153,12 @@ export function isBeingDecommissioned({ members }: Cluster, ordinal: number): bo
   return own.length > 0 && own.every(({ state, isFenced }) => state === "leaving" && !isFenced);
 }
 
+/** Whether the volume of the pod with this ordinal will be deleted once its nodes have left. */
+export function isRetiring({ set, notes }: Situation, ordinal: number): boolean {
+  const claim = at(set.claims, ordinal);
+  return claim !== undefined && notes.retiring.includes(claim.uid);
+}
+
 /** Whether a pod with this version of the pod template is ready, which shows that the template works. */
 export function isProven({ pods }: Pods, revision: string | undefined): boolean {
   return pods.some((pod) => pod.revision === revision && pod.phase === "ready");

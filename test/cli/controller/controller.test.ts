@@ -28,6 +28,26 @@ describe("the Kubernetes controller, when it scales the number of pods,", () => 
     ]);
   });
 
+  it.each<[string, Record<string, string>, string]>([
+    ["a lower pod count", {}, "1"],
+    ["autoscaling", { "covey/max-pods": "4" }, "1"],
+    ["a lower pod count and a new template", {}, "2"],
+  ])(
+    "leaves a decommissioned pod alone until its readiness probe fails, and then removes it and its volume: %s",
+    async (_, annotations, revision) => {
+      const cluster = await ModelCluster.of(4);
+      Object.assign(cluster, { revision, probeDelayMs: 3 * POLL_MS });
+      Object.assign(cluster.annotations, { "covey/pods": "3" }, annotations);
+      await cluster.run(2 * HOUR_MS);
+      expect(cluster.steps.filter((step) => step.endsWith("3"))).toEqual([
+        "decommission covey-3",
+        "scale to 3",
+        "delete data-covey-3",
+      ]);
+      expect(cluster.claims.size).toBe(3);
+    },
+  );
+
   it("restarts a pod with an empty volume if the pod count is raised again while it is being decommissioned", async () => {
     const cluster = await ModelCluster.of(4);
     cluster.annotations["covey/pods"] = "3";
@@ -294,6 +314,7 @@ it("the Kubernetes controller takes no unsafe step under random faults, and conv
   for (let seed = 1; seed <= 40; seed++) {
     const cluster = await ModelCluster.of(4, { "covey/replace-after": "5m" }, seed);
     const below = (bound: number): number => nextInteger(cluster.random, bound);
+    cluster.probeDelayMs = below(3) * POLL_MS;
     const events = [
       () => (cluster.annotations["covey/pods"] = String(3 + below(4))),
       () => (cluster.revision = String(below(3))),

@@ -26,6 +26,8 @@ interface ModelPod {
   isTerminating: boolean;
   /** Its node was decommissioned, and waits. */
   hasLeft: boolean;
+  /** After its node has left, Kubernetes still reports it as ready until this time. */
+  looksReadyUntilMs?: number;
 }
 
 /** A local volume, which is bound to its machine. */
@@ -57,6 +59,8 @@ export class ModelCluster {
   work = 0;
   disk = 0.1;
   replicationFactor = 3;
+  /** How long the readiness probe takes to notice that a node has left. */
+  probeDelayMs = 0;
   /** Ordinals of the nodes that are ready but lack recent writes. */
   readonly behind = new Set<number>();
   readonly pods = new Map<number, ModelPod>();
@@ -196,7 +200,8 @@ export class ModelCluster {
       if (member.state === "joining" && this.#isUp(ordinal)) member.state = "active";
       if (member.state !== "leaving") continue;
       const claim = this.claims.get(ordinal);
-      if (this.#isUp(ordinal)) this.pods.get(ordinal)!.hasLeft = true;
+      const looksReadyUntilMs = this.nowMs + this.probeDelayMs;
+      if (this.#isUp(ordinal)) Object.assign(this.pods.get(ordinal)!, { hasLeft: true, looksReadyUntilMs });
       else if (claim?.uid === member.claim) claim.isRefused = true;
       this.members.delete(ordinal);
     }
@@ -255,9 +260,10 @@ export class ModelCluster {
   }
 
   #view(): WorkloadView {
-    const pods = Array.from(this.pods, ([ordinal, { uid, revision }]) => {
+    const pods = Array.from(this.pods, ([ordinal, { uid, revision, looksReadyUntilMs = 0 }]) => {
       const awaitsCluster = this.members.size === 0 && this.#isRunning(ordinal);
-      const phase = awaitsCluster ? "running" : this.#phaseOf(ordinal)!;
+      const actual = awaitsCluster ? "running" : this.#phaseOf(ordinal)!;
+      const phase = actual === "running" && this.nowMs < looksReadyUntilMs ? "ready" : actual;
       const detail = phase === "unschedulable" ? "volume node affinity conflict" : "";
       return { name: `covey-${ordinal}`, uid, ordinal, revision, phase, detail };
     });
