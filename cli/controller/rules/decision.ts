@@ -37,8 +37,9 @@ export function decide(situation: Situation<Cluster | NoCluster>): Decision {
   const wanted = wantedPods(known);
   const decisions = [
     replaceStranded(known),
-    resize(known, wanted),
+    // This comes before `resize`, so that a new pod does not start on a claim that is about to be deleted.
     discardRetired(known, wanted),
+    resize(known, wanted),
     rebalanceIfEmpty(cluster),
     restartOutdated(known),
     unsettled(known),

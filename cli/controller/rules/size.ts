@@ -84,11 +84,12 @@ export function discardRetired({ set, cluster, notes }: Situation, { pods }: Wan
   if (troubleOf(cluster) !== undefined) return undefined;
   for (const claim of set.claims) {
     if (at(cluster.members, claim.ordinal) !== undefined) continue;
+    // If the pod is about to be removed, wait for that. Otherwise Kubernetes would give it a new claim.
+    if (claim.ordinal === lastOrdinal(set) && pods < set.replicas) continue;
     const pod = at(set.pods, claim.ordinal);
-    // A pod that is about to be removed keeps its claim until it is gone. Otherwise Kubernetes would create a new one.
-    const isWanted = claim.ordinal < set.firstOrdinal + Math.min(pods, set.replicas);
     if (claim.isDeleting && pod !== undefined && pod.phase !== "terminating")
       return { kind: "deletePod", pod, reason: "it starts over with a new volume" };
+    const isWanted = claim.ordinal < set.firstOrdinal + Math.max(pods, set.replicas);
     if (!claim.isDeleting && notes.retiring.includes(claim.uid) && (isWanted || pod === undefined))
       return { kind: "deleteClaim", claim, reason: "its nodes were decommissioned" };
   }

@@ -57,6 +57,25 @@ describe("the Kubernetes controller, when it scales the number of pods,", () => 
     expect(cluster.steps).toEqual(["decommission covey-3", "delete data-covey-3", "restart covey-3"]);
   });
 
+  it("deletes a removed pod's volume before it adds the pod again", async () => {
+    const cluster = await ModelCluster.of(4);
+    cluster.annotations["covey/pods"] = "3";
+    await cluster.runUntil(() => cluster.replicas === 3);
+    cluster.annotations["covey/pods"] = "4";
+    await cluster.settle();
+    expect(cluster.steps.slice(2)).toEqual(["delete data-covey-3", "scale to 4"]);
+  });
+
+  it("brings back a pod that was decommissioned by hand if the pod after it cannot be removed", async () => {
+    const cluster = await ModelCluster.of(5);
+    cluster.decommission(3);
+    cluster.members.get(3)!.untilMs += POLL_MS;
+    cluster.disk = 0.8;
+    cluster.annotations["covey/pods"] = "3";
+    await cluster.run(HOUR_MS);
+    expect(cluster.members.size).toBe(5);
+  });
+
   it("can scale up again after a scale-down removed a pod that had crashed", async () => {
     const cluster = await ModelCluster.of(4);
     cluster.crash(3, HOUR_MS);
