@@ -84,7 +84,7 @@ export function discardRetired({ set, cluster, notes }: Situation, { pods }: Wan
   if (troubleOf(cluster) !== undefined) return undefined;
   for (const claim of set.claims) {
     if (at(cluster.members, claim.ordinal) !== undefined) continue;
-    // If the pod is about to be removed, wait for that. Otherwise Kubernetes would give it a new claim.
+    // Scale down before deleting the claim, or the StatefulSet would create a new one.
     if (claim.ordinal === lastOrdinal(set) && pods < set.replicas) continue;
     const pod = at(set.pods, claim.ordinal);
     if (claim.isDeleting && pod !== undefined && pod.phase !== "terminating")

@@ -153,7 +153,7 @@ export function isBeingDecommissioned({ members }: Cluster, ordinal: number): bo
   return own.length > 0 && own.every(({ state, isFenced }) => state === "leaving" && !isFenced);
 }
 
-/** Whether the volume of the pod with this ordinal will be deleted once its nodes have left. */
+/** Whether this pod's claim is marked for deletion after its nodes leave the cluster. */
 export function isRetiring({ set, notes }: Situation, ordinal: number): boolean {
   const claim = at(set.claims, ordinal);
   return claim !== undefined && notes.retiring.includes(claim.uid);

@@ -26,7 +26,7 @@ interface ModelPod {
   isTerminating: boolean;
   /** Its node was decommissioned, and waits. */
   hasLeft: boolean;
-  /** After its node has left, Kubernetes still reports it as ready until this time. */
+  /** The pod still looks ready until this time, even though its node has left. */
   looksReadyUntilMs?: number;
 }
 

@@ -36,8 +36,8 @@ describe("a flipped bit on a node's disk", () => {
     await write();
     const wal = newest(victim, ".log");
     const offset = Math.floor(contentBytes(wal) / 3);
-    // Each update of the watermark records the sync that the previous update started, and one may be under way now.
-    // So only the third is sure to cover the offset.
+    // The watermark lags one update behind, and an update may already be in progress.
+    // Wait for three updates to be sure that it covers the bit we flip.
     for (let update = 0; update < 3; update++) {
       const recorded = synced(victim);
       await until("the watermark advances", async () => {
