@@ -29,6 +29,8 @@ export class LoadRecord {
   readonly slowWrites: SlowWrite[] = [];
   readonly byProtocol: Record<string, number> = {};
   readonly reasons = new Map<string, number>();
+  /** When an operation last ended with an unknown outcome. */
+  lastUnknownMs = 0;
   readonly #seconds = new Map<number, Second>();
 
   get seconds(): Second[] {
@@ -42,6 +44,7 @@ export class LoadRecord {
     if (second === undefined)
       this.#seconds.set(atMs, (second = { atMs, ok: 0, failed: 0, unknown: 0, latenciesMs: [] }));
     second[kind]++;
+    if (kind === "unknown") this.lastUnknownMs = nowMs;
     if (kind === "ok") second.latenciesMs.push(nowMs - calledMs);
     else this.reasons.set(why, (this.reasons.get(why) ?? 0) + 1);
     this.byProtocol[protocol] = (this.byProtocol[protocol] ?? 0) + 1;

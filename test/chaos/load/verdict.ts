@@ -4,6 +4,7 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Item } from "../../../core/items/attribute-value.js";
+import { DEFAULT_REPLICATION_SETTINGS } from "../../../replication/settings.js";
 import { checkCounters } from "../../checkers/exactly-once.js";
 import { checkIndexProjection } from "../../checkers/index-projection.js";
 import { textOfItem } from "../../checkers/item-text.js";
@@ -27,6 +28,9 @@ export async function judge(
   client: Client,
   perNode: readonly Client[],
 ): Promise<string[]> {
+  // A node keeps trying a write until its deadline, even if the client has given up. Scan only after that.
+  const deadlineMs = record.lastUnknownMs + DEFAULT_REPLICATION_SETTINGS.requestTimeoutMs;
+  await delay(Math.max(0, deadlineMs - Date.now()));
   const calledMs = performance.now();
   const items = await scan(client, { consistent: true });
   const byId = new Map(items.map((item) => [item["id"]!.S!, item]));
