@@ -32,6 +32,8 @@ const FRAME = new protobuf.Root()
   .loadSync("proto/covey/peer/v1/peer.proto")
   .lookupType("covey.peer.v1.Frame");
 
+const OUTSIDER = { nodeId: "00000000000000aa", name: "outsider" };
+
 const nodes = useNodes({
   count: 4,
   initialMembers: 3,
@@ -60,6 +62,16 @@ async function say(
   return response.kind === "packet" ? response.packet : undefined;
 }
 
+/** Waits until the other members have the current record of node 0. */
+async function untilOriginalIsKnown(): Promise<void> {
+  const recordAt = async (i: number): Promise<MemberRecord | undefined> => {
+    const { claims } = (await say(i, OUTSIDER, { kind: "syncRequest" }))!;
+    return claims.find(({ record }) => record.name === "node-1")?.record;
+  };
+  for (const i of [1, 2])
+    await vi.waitFor(async () => expect(await recordAt(i)).toEqual(await recordAt(0)), { timeout: 60_000 });
+}
+
 /** Opens a peer stream posing as the node `as`, and returns the reason it was closed. */
 async function greet(to: number, target: MemberRecord, as: MemberRecord): Promise<string | undefined> {
   const client = new Client(nodes().grpc[to]!, credentials.createInsecure());
@@ -84,8 +96,7 @@ async function greet(to: number, target: MemberRecord, as: MemberRecord): Promis
 }
 
 it("the cluster stays ready when an outsider forges gossip from its nodes", async () => {
-  const outsider = { nodeId: "00000000000000aa", name: "outsider" };
-  const told = await say(0, outsider, { kind: "syncRequest" });
+  const told = await say(0, OUTSIDER, { kind: "syncRequest" });
   const records = [1, 2, 3].map(
     (n) => told!.claims.find(({ record }) => record.name === `node-${n}`)!.record,
   );
@@ -94,7 +105,7 @@ it("the cluster stays ready when an outsider forges gossip from its nodes", asyn
   await say(0, second, { kind: "refusal", reason: "storeFenced", holder: second });
   const later = { ...first, bootCount: first.bootCount + 9, incarnation: 2 ** 40 };
   for (const lie of [{ ...first, incarnation: first.incarnation + 9, port: 9 }, later])
-    await say(0, outsider, { kind: "gossip" }, [lie]);
+    await say(0, OUTSIDER, { kind: "gossip" }, [lie]);
   await vi.waitFor(() => expect(nodes().log(0)).toContain('"reason":"forged"'), { timeout: 60_000 });
 
   const byId = records
@@ -105,7 +116,7 @@ it("the cluster stays ready when an outsider forges gossip from its nodes", asyn
 
   // The forged claims made the first node query the second. Do a round trip to the second node, so that the first has
   // its reply by the time we check readiness.
-  await say(1, outsider, { kind: "syncRequest" });
+  await say(1, OUTSIDER, { kind: "syncRequest" });
   for (const i of [0, 1, 2]) expect((await adminPage(`${nodes().admin[i]!}/readyz`)).status).toBe(200);
 });
 
@@ -118,9 +129,12 @@ it("a process started on a copy of a running node's data directory exits before 
 });
 
 it("a process started on an outdated copy of a data directory exits, even if the original node is down", async () => {
+  // While gossip still has the record of the copy in the test above, a restarted original would exit too.
+  await untilOriginalIsKnown();
   for (let start = 0; start < 2; start++) {
     await nodes().kill(0);
     await nodes().restart(0);
+    await untilOriginalIsKnown();
   }
   await nodes().kill(0);
   await expect(nodes().restart(3)).rejects.toThrow(/exit code 1.*that the node at 127\.0\.0\.1:\d+ runs on/s);
