@@ -1,12 +1,13 @@
 /** What an operator does during the soak test, while faults hit the nodes. */
 import { dirname } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { ContinuousBackupsUnavailableException } from "@aws-sdk/client-dynamodb";
 import { expect } from "vitest";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { TOPOLOGY_CHANGES } from "../../chaos/nemeses/topology.js";
 import { untilRestorable } from "../../end-to-end/backup/harness.js";
 import { ask, isAtRest } from "../../end-to-end/support/topology-admin.js";
-import { eventually } from "../../end-to-end/support/waiting.js";
+import { eventually, WAIT_MS } from "../../end-to-end/support/waiting.js";
 import { bulkRequest } from "../../support/bulk-loads.js";
 import { tableRequest } from "../../support/tables.js";
 import { DOCUMENTS } from "../workloads/documents.js";
@@ -33,7 +34,7 @@ export async function operate(
       say(`${name}: ${await carryOut(cluster, members, spares)}`);
     // Retry, because a key rotation fails while any node is down.
     await eventually(() => ask(admin[0]!, "/keys/rotate", { table: DOCUMENTS }));
-    say(`restore: ${await ledger.checkRestore(second)}`);
+    say(`restore: ${await whenStoreIsUsable(() => ledger.checkRestore(second))}`);
     say(`export and bulk load: ${await ledger.checkPoint(await exportAndLoad(regions[0]!, second), second)}`);
   }
 }
@@ -62,7 +63,8 @@ async function split({ name, admin: [admin], members }: Region): Promise<void> {
 async function exportAndLoad({ db }: Region, second: number): Promise<string> {
   const { TableArn } = (await db.describeTable({ TableName: LEDGER })).Table!;
   const request = { TableArn, S3Bucket: "exports", ExportTime: new Date(second * 1_000) };
-  const { ExportArn } = (await db.exportTableToPointInTime(request)).ExportDescription!;
+  const started = await whenStoreIsUsable(() => db.exportTableToPointInTime(request));
+  const { ExportArn } = started.ExportDescription!;
   const exported = await poll(
     async () => (await db.describeExport({ ExportArn })).ExportDescription!,
     ({ ExportStatus }) => ExportStatus !== "IN_PROGRESS",
@@ -87,6 +89,18 @@ async function exportAndLoad({ db }: Region, second: number): Promise<string> {
   );
   expect(loaded).toMatchObject({ ProcessedItemCount: exported.ItemCount, FailedItemCount: 0 });
   return TableName;
+}
+
+/** Retries `start` while a member cannot read the object store (B18), which can happen if its disk is frozen. */
+async function whenStoreIsUsable<T>(start: () => Promise<T>): Promise<T> {
+  for (const deadlineMs = performance.now() + WAIT_MS; ; await delay(1_000)) {
+    try {
+      return await start();
+    } catch (error) {
+      if (!(error instanceof ContinuousBackupsUnavailableException) || performance.now() > deadlineMs)
+        throw error;
+    }
+  }
 }
 
 async function poll<T>(read: () => Promise<T>, isDone: (value: T) => boolean): Promise<T> {
