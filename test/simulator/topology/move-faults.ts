@@ -34,6 +34,7 @@ export const MOVE_FAULTS: readonly MoveFault[] = [
 
 const AWAY_MS = 800;
 const DEAF_MS = 8_000;
+const PLAN_ATTEMPTS = 20;
 
 /** Runs one case. Numbers past the last case wrap around, with a different random seed. Throws InvariantViolation. */
 export function runMoveFault(options: SeedOptions): Promise<SeedReport> {
@@ -55,7 +56,8 @@ export function runMoveFault(options: SeedOptions): Promise<SeedReport> {
 async function move({ cluster, nemesis, world }: Run, fault: MoveFault): Promise<void> {
   const before = cluster.newest.partitions[0]!.replicas;
   const after = cluster.nodes.map(({ nodeId }) => nodeId).filter((nodeId) => !before.includes(nodeId));
-  let planEpoch = Infinity;
+  const basedOn = cluster.newest.epoch;
+  const planEpoch = basedOn + 1;
   const atStep = (step: number, delayMs: number, action: () => void): void => {
     const listener = (_: unknown, { epoch }: Topology): unknown =>
       epoch >= planEpoch + step && cluster.onTopology.delete(listener) && world.after(delayMs, action);
@@ -89,14 +91,15 @@ async function move({ cluster, nemesis, world }: Run, fault: MoveFault): Promise
       return isTopology && deaf.has(to) && !nemesis.isHealed;
     };
   } else atStep(fault.step, fault.delayMs, () => strike(fault));
-  await world.sleep(300);
-  // The node that handles this request may be the one that crashes, so the response may be lost.
-  await cluster.nodes[5]!.call(({ services }) =>
-    services.topology.writer.change(({ epoch }) => {
-      planEpoch = epoch + 1;
-      return [{ kind: "commitPlan", basedOn: epoch, targets: [{ partition: 0, replicas: after }] }];
-    }),
-  );
+  // The node that handles this request may be down or crash, so the request or its response may be lost.
+  for (let attempt = 0; attempt < PLAN_ATTEMPTS && cluster.newest.epoch < planEpoch; attempt++) {
+    await world.sleep(300);
+    await cluster.nodes[5]!.call(({ services }) =>
+      services.topology.writer.change(() => [
+        { kind: "commitPlan", basedOn, targets: [{ partition: 0, replicas: after }] },
+      ]),
+    );
+  }
   await cluster.until(
     "the move ends",
     () => cluster.isSettled && sameNodes(cluster.newest.partitions[0]!.replicas, after),
