@@ -16,7 +16,11 @@ import type { SeedOptions, SeedReport } from "../seeds/tally.js";
 import { World } from "../world/world.js";
 
 const CHAOS_MS = 12_000;
-const REST_MS = 60_000;
+/**
+ * A wiped node gets its name back only when its old identity is declared dead. A node that lost all four peers takes
+ * itself for slow, and needs up to 7 probes of 9 s (Lifeguard). A suspicion of 18 s and a few syncs, 30 s apart, follow.
+ */
+const REST_MS = 180_000;
 const KINDS: readonly FaultKind[] = ["crash", "powerCut", "cutOneWay", "cutPair", "isolate", "badNetwork"];
 
 export async function runBootstrapChaos({ seed, log = () => undefined }: SeedOptions): Promise<SeedReport> {
