@@ -50,14 +50,16 @@ export abstract class ProcessGroup<
   }
 
   get partitions(): PartitionReplicas<Node>[] {
-    const { nodesUp } = this;
-    return Array.from({ length: this.partitionCount }, (_, partition) => ({
-      partition,
-      replicas: nodesUp.flatMap((node) => {
-        const replica = node.driver.replicaOf(partition);
-        return replica === undefined ? [] : [{ node, replica }];
-      }),
-    }));
+    return Array.from({ length: this.partitionCount }, (_, partition) => this.replicasOf(partition));
+  }
+
+  /** Returns the replicas that the running nodes have of a partition, or of the system group. */
+  replicasOf(partition: number): PartitionReplicas<Node> {
+    const replicas = this.nodesUp.flatMap((node) => {
+      const replica = node.driver.replicaOf(partition);
+      return replica === undefined ? [] : [{ node, replica }];
+    });
+    return { partition, replicas };
   }
 
   nodeOf(name: string): Node {

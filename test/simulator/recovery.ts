@@ -5,8 +5,9 @@
 import { checkHintsDrained, type KeptHints } from "../checkers/hints.js";
 import { checkProgress, type Probe } from "../checkers/progress.js";
 import { InvariantViolation } from "../checkers/violation.js";
+import { SYSTEM_PARTITION } from "../../core/ids.js";
 import type { Random } from "../../core/random.js";
-import type { ProcessGroup } from "./process-group.js";
+import type { PartitionReplicas, ProcessGroup } from "./process-group.js";
 import type { SimulatedProcess } from "./process.js";
 import { flippedOn } from "./replayed-state.js";
 import type { World } from "./world/world.js";
@@ -69,7 +70,7 @@ export class Recovery<Node extends SimulatedProcess> {
     }
     // At first, require agreement only on committed entries. Uncommitted entries may stay in a replica's log until the
     // next write commits or replaces them.
-    await this.#converge(() => hasAgreed(this.#cluster));
+    await this.#converge(() => hasAgreed(this.#cluster) && isInAgreement(this.#systemGroup));
     await this.#probe();
     await this.#converge(() => hasConverged(this.#cluster));
     await this.#heal();
@@ -107,6 +108,10 @@ export class Recovery<Node extends SimulatedProcess> {
       .join(", ");
   }
 
+  get #systemGroup(): PartitionReplicas<Node> {
+    return this.#cluster.replicasOf(SYSTEM_PARTITION);
+  }
+
   get #lacksVotes(): boolean {
     return this.#cluster.partitions.some(({ replicas }) =>
       replicas.some(({ replica }) => !replica.consensus.canVote),
@@ -124,7 +129,7 @@ export class Recovery<Node extends SimulatedProcess> {
   }
 
   #describe(): string {
-    return this.#cluster.partitions
+    return [...this.#cluster.partitions, this.#systemGroup]
       .map(({ partition, replicas }) => {
         const states = replicas.map(({ node, replica: { consensus, visibleIndex } }) => {
           const flags = `${consensus.canVote ? "" : "no vote "}${consensus.isLeading ? "leads " : ""}`;
@@ -176,19 +181,20 @@ export class Recovery<Node extends SimulatedProcess> {
 
 /** Returns true if all replicas of each partition have committed and applied the same entries. */
 function hasAgreed(cluster: ProcessGroup): boolean {
-  return cluster.partitions.every(({ partition, replicas }) => {
-    const commitIndex = replicas[0]?.replica.consensus.commitIndex;
-    return (
-      replicas.length === cluster.replicaCountOf(partition) &&
-      replicas.every(
-        ({ replica: { consensus, visibleIndex } }) =>
-          consensus.canVote &&
-          !consensus.isRecoveringTail &&
-          consensus.commitIndex === commitIndex &&
-          visibleIndex === commitIndex,
-      )
-    );
-  });
+  return cluster.partitions.every(
+    (group) => group.replicas.length === cluster.replicaCountOf(group.partition) && isInAgreement(group),
+  );
+}
+
+function isInAgreement({ replicas }: PartitionReplicas<SimulatedProcess>): boolean {
+  const commitIndex = replicas[0]?.replica.consensus.commitIndex;
+  return replicas.every(
+    ({ replica: { consensus, visibleIndex } }) =>
+      consensus.canVote &&
+      !consensus.isRecoveringTail &&
+      consensus.commitIndex === commitIndex &&
+      visibleIndex === commitIndex,
+  );
 }
 
 /** Returns true if `hasAgreed` holds and no replica has uncommitted entries. */
