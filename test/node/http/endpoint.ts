@@ -1,5 +1,6 @@
 /** A DynamoDB endpoint on its own port, backed by a scripted database, plus a plain HTTP client for it. */
-import { request as httpRequest, type IncomingHttpHeaders } from "node:http";
+import type { IncomingHttpHeaders } from "node:http";
+import { exchange } from "../../../core/connections/http-request.js";
 import { SystemClock } from "../../../core/system.js";
 import type { Database, RequestContext } from "../../../database/database.js";
 import { Admission } from "../../../node/admission/admission.js";
@@ -143,36 +144,18 @@ export class Endpoint {
   }
 
   /** Sends one request on a new connection. */
-  send(options: {
+  async send(options: {
     method?: string;
     path?: string;
     headers?: Record<string, string | string[]>;
     body?: string | Buffer;
     way?: Way;
   }): Promise<Reply> {
-    return new Promise((resolve, reject) => {
-      const { method = "POST", path = "/", body, way = this.#way } = options;
-      const headers = { connection: way === "fast path" ? "keep-alive" : "close", ...options.headers };
-      const request = httpRequest(
-        { host: "127.0.0.1", port: this.port, method, path, headers, agent: false },
-        (response) => {
-          const chunks: Buffer[] = [];
-          response.on("data", (chunk: Buffer) => chunks.push(chunk));
-          response.on("end", () => {
-            const bytes = Buffer.concat(chunks);
-            resolve({
-              status: response.statusCode!,
-              headers: response.headers,
-              body: bytes,
-              text: bytes.toString(),
-            });
-          });
-          response.on("error", reject);
-        },
-      );
-      request.on("error", reject);
-      request.end(body);
-    });
+    const { method = "POST", path = "/", body, way = this.#way } = options;
+    const headers = { connection: way === "fast path" ? "keep-alive" : "close", ...options.headers };
+    const url = new URL(`http://127.0.0.1:${this.port}`);
+    const reply = await exchange(url, { method, path, headers, body, agent: false });
+    return { ...reply, text: reply.body.toString() };
   }
 
   call(operation: string, input: unknown, headers: Record<string, string> = {}): Promise<Reply> {
