@@ -17,12 +17,12 @@ import { ArchiveKeys } from "../../../database/backup/store/archive-keys.js";
 import { LAZY_FORMATS } from "../../../node/composition/lazy-formats.js";
 import { readListPage } from "../../../storage/objects/s3-xml.js";
 import { read, WORKBENCH_MODEL } from "../../cli/dynamodb/import-input.js";
-import { IS_LONG } from "../../harness/mode.js";
 import { chunksOf, mustAccept, type Seed, type Target } from "../target.js";
 import { ITEM } from "./requests.js";
 
+const IS_FUZZING = process.env["FUZZ_TARGET"] !== undefined;
 /** Some inputs make the libraries loop until the time limit, so fuzzing uses a shorter limit. */
-const within: Within = (limitMs, work) => LAZY_FORMATS.within(IS_LONG ? limitMs / 20 : limitMs, work);
+const within: Within = (limitMs, work) => LAZY_FORMATS.within(IS_FUZZING ? limitMs / 20 : limitMs, work);
 const REFUSALS = [InvalidInput, SlowInput, CoveyError];
 const KEYS = ArchiveKeys.generate("cluster", (length) => Buffer.alloc(length));
 const SEALED = KEYS.seal("name", Buffer.from("content"));
