@@ -1,7 +1,7 @@
 import type { Clock } from "../core/clock.js";
 import type { Random } from "../core/random.js";
 import { SystemClock, systemRandom } from "../core/system.js";
-import type * as backups from "./backup-requests.js";
+import { BackupClient } from "./backup-client.js";
 import { batchGetAll, type BatchGetAllInput, type KeyAndItem } from "./bulk/batch-get.js";
 import type { BatchSender } from "./bulk/batch-requests.js";
 import {
@@ -22,13 +22,13 @@ import { ClusterConnections } from "./cluster-connections.js";
 import { Dispatcher } from "./dispatcher.js";
 import type { NativeValue } from "./marshalling.js";
 import { RequestSender } from "./request-sender.js";
-import { fromWire, statementOf, toWire, withBillingMode, type Json } from "./request-shape.js";
+import { runOperation, statementOf, withBillingMode, type Json } from "./request-shape.js";
 import type * as requests from "./requests.js";
 import { DEFAULT_RETRY_POLICY, type RetryPolicy } from "./retry-policy.js";
 import { followStream } from "./streams/follow-stream.js";
 import type * as streams from "./streams/stream-requests.js";
 import { Table, type KeyOf, type Storable } from "./tables/table.js";
-import { indexActive, tableStatus, waitFor, waitForJob, type WaiterOptions } from "./tables/waiters.js";
+import { indexActive, tableStatus, waitFor, type WaiterOptions } from "./tables/waiters.js";
 import { channelCredentialsOf, type TlsOptions } from "./tls.js";
 import type { GetAction, TransactionOptions } from "./transactions/actions.js";
 import type { TransactionSender } from "./transactions/transaction-request.js";
@@ -77,7 +77,7 @@ export interface CoveyClientOptions {
  *     await using client = new CoveyClient({ endpoints: ["127.0.0.1:7000"] });
  *     await client.putItem({ tableName: "chat", item: { chat: "garden", number: 1, text: "hello" } });
  */
-export class CoveyClient {
+export class CoveyClient extends BackupClient {
   readonly #sender: BatchSender;
   readonly #cluster: ClusterConnections;
   readonly #requests: RequestSender;
@@ -87,6 +87,7 @@ export class CoveyClient {
   constructor(options: CoveyClientOptions) {
     if (options.endpoints.length === 0) throw new TypeError("the client needs at least one endpoint");
     const clock = options.clock ?? new SystemClock();
+    super(clock);
     const random = options.random ?? systemRandom();
     const retryPolicy = options.retryPolicy ?? DEFAULT_RETRY_POLICY;
     const attemptTimeoutMs = options.attemptTimeoutMs ?? 2_500;
@@ -139,7 +140,7 @@ export class CoveyClient {
     input: requests.CreateTableInput,
     options?: requests.CallOptions,
   ): Promise<requests.TableOutput> {
-    return this.#run("CreateTable", withBillingMode(input), options);
+    return runOperation(this, "CreateTable", withBillingMode(input), options);
   }
 
   /**
@@ -154,7 +155,7 @@ export class CoveyClient {
     input: requests.TableInput,
     options?: requests.CallOptions,
   ): Promise<requests.DescribeTableOutput> {
-    return this.#run("DescribeTable", input, options);
+    return runOperation(this, "DescribeTable", input, options);
   }
 
   /**
@@ -169,7 +170,7 @@ export class CoveyClient {
     input: requests.ListTablesInput = {},
     options?: requests.CallOptions,
   ): Promise<requests.ListTablesOutput> {
-    return this.#run("ListTables", input, options);
+    return runOperation(this, "ListTables", input, options);
   }
 
   /**
@@ -185,7 +186,7 @@ export class CoveyClient {
     input: requests.UpdateTableInput,
     options?: requests.CallOptions,
   ): Promise<requests.TableOutput> {
-    return this.#run("UpdateTable", input, options);
+    return runOperation(this, "UpdateTable", input, options);
   }
 
   /**
@@ -198,7 +199,7 @@ export class CoveyClient {
    * await client.deleteTable({ tableName: "chat" });
    */
   deleteTable(input: requests.TableInput, options?: requests.CallOptions): Promise<requests.TableOutput> {
-    return this.#run("DeleteTable", input, options);
+    return runOperation(this, "DeleteTable", input, options);
   }
 
   /**
@@ -214,7 +215,7 @@ export class CoveyClient {
     input: requests.UpdateTimeToLiveInput,
     options?: requests.CallOptions,
   ): Promise<requests.UpdateTimeToLiveOutput> {
-    return this.#run("UpdateTimeToLive", input, options);
+    return runOperation(this, "UpdateTimeToLive", input, options);
   }
 
   /**
@@ -229,7 +230,7 @@ export class CoveyClient {
     input: requests.TableInput,
     options?: requests.CallOptions,
   ): Promise<requests.DescribeTimeToLiveOutput> {
-    return this.#run("DescribeTimeToLive", input, options);
+    return runOperation(this, "DescribeTimeToLive", input, options);
   }
 
   /**
@@ -243,7 +244,7 @@ export class CoveyClient {
    * await client.putItem({ tableName: "users", item, conditionExpression: "attribute_not_exists(id)" });
    */
   putItem(input: requests.PutItemInput, options?: requests.CallOptions): Promise<requests.WriteOutput> {
-    return this.#run("PutItem", input, options);
+    return runOperation(this, "PutItem", input, options);
   }
 
   /**
@@ -261,7 +262,7 @@ export class CoveyClient {
    * });
    */
   updateItem(input: requests.UpdateItemInput, options?: requests.CallOptions): Promise<requests.WriteOutput> {
-    return this.#run("UpdateItem", input, options);
+    return runOperation(this, "UpdateItem", input, options);
   }
 
   /**
@@ -274,7 +275,7 @@ export class CoveyClient {
    * await client.deleteItem({ tableName: "users", key: { id: 101 } });
    */
   deleteItem(input: requests.DeleteItemInput, options?: requests.CallOptions): Promise<requests.WriteOutput> {
-    return this.#run("DeleteItem", input, options);
+    return runOperation(this, "DeleteItem", input, options);
   }
 
   /**
@@ -286,7 +287,7 @@ export class CoveyClient {
    * const { item } = await client.getItem({ tableName: "users", key: { id: 101 }, consistentRead: true });
    */
   getItem(input: requests.GetItemInput, options?: requests.CallOptions): Promise<requests.GetItemOutput> {
-    return this.#run("GetItem", input, options);
+    return runOperation(this, "GetItem", input, options);
   }
 
   /**
@@ -302,7 +303,7 @@ export class CoveyClient {
    * });
    */
   query(input: requests.QueryInput, options?: requests.CallOptions): Promise<requests.PageOutput> {
-    return this.#run("Query", input, options);
+    return runOperation(this, "Query", input, options);
   }
 
   /**
@@ -314,7 +315,7 @@ export class CoveyClient {
    * const { items, lastEvaluatedKey } = await client.scan({ tableName: "chat", limit: 50 });
    */
   scan(input: requests.ScanInput, options?: requests.CallOptions): Promise<requests.PageOutput> {
-    return this.#run("Scan", input, options);
+    return runOperation(this, "Scan", input, options);
   }
 
   /**
@@ -335,7 +336,7 @@ export class CoveyClient {
     input: requests.SearchVectorsInput,
     options?: requests.CallOptions,
   ): Promise<requests.SearchVectorsOutput> {
-    return this.#run("SearchVectors", input, options);
+    return runOperation(this, "SearchVectors", input, options);
   }
 
   /**
@@ -350,7 +351,7 @@ export class CoveyClient {
     input: requests.BatchGetItemInput,
     options?: requests.CallOptions,
   ): Promise<requests.BatchGetItemOutput> {
-    return this.#run("BatchGetItem", input, options);
+    return runOperation(this, "BatchGetItem", input, options);
   }
 
   /**
@@ -367,7 +368,7 @@ export class CoveyClient {
     input: requests.BatchWriteItemInput,
     options?: requests.CallOptions,
   ): Promise<requests.BatchWriteItemOutput> {
-    return this.#run("BatchWriteItem", input, options);
+    return runOperation(this, "BatchWriteItem", input, options);
   }
 
   /**
@@ -384,7 +385,7 @@ export class CoveyClient {
     input: requests.ExecuteStatementInput,
     options?: requests.CallOptions,
   ): Promise<requests.ExecuteStatementOutput> {
-    return this.#run("ExecuteStatement", input, options);
+    return runOperation(this, "ExecuteStatement", input, options);
   }
 
   /**
@@ -401,7 +402,7 @@ export class CoveyClient {
     input: requests.BatchExecuteStatementInput,
     options?: requests.CallOptions,
   ): Promise<requests.BatchExecuteStatementOutput> {
-    return this.#run("BatchExecuteStatement", input, options);
+    return runOperation(this, "BatchExecuteStatement", input, options);
   }
 
   /**
@@ -416,7 +417,7 @@ export class CoveyClient {
     input: streams.ListStreamsInput = {},
     options?: requests.CallOptions,
   ): Promise<streams.ListStreamsOutput> {
-    return this.#run("ListStreams", input, options);
+    return runOperation(this, "ListStreams", input, options);
   }
 
   /**
@@ -431,7 +432,7 @@ export class CoveyClient {
     input: streams.DescribeStreamInput,
     options?: requests.CallOptions,
   ): Promise<streams.DescribeStreamOutput> {
-    return this.#run("DescribeStream", input, options);
+    return runOperation(this, "DescribeStream", input, options);
   }
 
   /**
@@ -446,7 +447,7 @@ export class CoveyClient {
     input: streams.GetShardIteratorInput,
     options?: requests.CallOptions,
   ): Promise<streams.GetShardIteratorOutput> {
-    return this.#run("GetShardIterator", input, options);
+    return runOperation(this, "GetShardIterator", input, options);
   }
 
   /**
@@ -461,7 +462,7 @@ export class CoveyClient {
     input: streams.GetRecordsInput,
     options?: requests.CallOptions,
   ): Promise<streams.GetRecordsOutput> {
-    return this.#run("GetRecords", input, options);
+    return runOperation(this, "GetRecords", input, options);
   }
 
   // Methods that make several requests.
@@ -642,306 +643,6 @@ export class CoveyClient {
     return { table: (await waitFor(this, this.#sender.clock, indexActive(tableName, indexName), options))! };
   }
 
-  // Backups, point-in-time recovery, exports and imports.
-
-  /**
-   * Backs up a table, with every write that was acknowledged before the call. Use `waitUntilBackupAvailable` before
-   * restoring it.
-   *
-   * @returns `{ backupDetails }`.
-   * @throws CoveyError: TableNotFoundException, or ContinuousBackupsUnavailableException if the cluster has no object
-   *   store. UnknownOutcomeError if the response is lost.
-   * @example
-   * const { backupDetails } = await client.createBackup({ tableName: "chat", backupName: "before-upgrade" });
-   */
-  createBackup(
-    input: backups.CreateBackupInput,
-    options?: requests.CallOptions,
-  ): Promise<backups.CreateBackupOutput> {
-    return this.#run("CreateBackup", input, options);
-  }
-
-  /**
-   * Describes a backup, and its table as it was then.
-   *
-   * @returns `{ backupDescription }`.
-   * @throws CoveyError: BackupNotFoundException.
-   * @example
-   * const { backupDetails } = (await client.describeBackup({ backupArn })).backupDescription;
-   */
-  describeBackup(input: backups.BackupInput, options?: requests.CallOptions): Promise<backups.BackupOutput> {
-    return this.#run("DescribeBackup", input, options);
-  }
-
-  /**
-   * Lists one page of the backups of one table or of all tables.
-   *
-   * @returns `{ backupSummaries }`, and `lastEvaluatedBackupArn` if there are more.
-   * @throws CoveyError: ValidationException if `limit` is out of range.
-   * @example
-   * const { backupSummaries } = await client.listBackups({ tableName: "chat", backupType: "ALL" });
-   */
-  listBackups(
-    input: backups.ListBackupsInput = {},
-    options?: requests.CallOptions,
-  ): Promise<backups.ListBackupsOutput> {
-    return this.#run("ListBackups", input, options);
-  }
-
-  /**
-   * Deletes a backup.
-   *
-   * @returns `{ backupDescription }`.
-   * @throws CoveyError: BackupNotFoundException, or BackupInUseException while it is being created or restored.
-   *   UnknownOutcomeError if the response is lost.
-   * @example
-   * await client.deleteBackup({ backupArn });
-   */
-  deleteBackup(input: backups.BackupInput, options?: requests.CallOptions): Promise<backups.BackupOutput> {
-    return this.#run("DeleteBackup", input, options);
-  }
-
-  /**
-   * Restores a backup into a new table. Use `waitUntilTableRestored` before the first request to it.
-   *
-   * @returns `{ tableDescription }`.
-   * @throws CoveyError: BackupNotFoundException, BackupInUseException while it is being created, or
-   *   TableAlreadyExistsException. UnknownOutcomeError if the response is lost.
-   * @example
-   * await client.restoreTableFromBackup({ backupArn, targetTableName: "chat-restored" });
-   */
-  restoreTableFromBackup(
-    input: backups.RestoreTableFromBackupInput,
-    options?: requests.CallOptions,
-  ): Promise<requests.TableOutput> {
-    return this.#run("RestoreTableFromBackup", input, options);
-  }
-
-  /**
-   * Turns point-in-time recovery on or off. Turning it off discards the restorable times.
-   *
-   * @returns `{ continuousBackupsDescription }`.
-   * @throws CoveyError: TableNotFoundException, or ContinuousBackupsUnavailableException if the cluster has no object
-   *   store. UnknownOutcomeError if the response is lost.
-   * @example
-   * const pointInTimeRecoverySpecification = { pointInTimeRecoveryEnabled: true, recoveryPeriodInDays: 7 };
-   * await client.updateContinuousBackups({ tableName: "chat", pointInTimeRecoverySpecification });
-   */
-  updateContinuousBackups(
-    input: backups.UpdateContinuousBackupsInput,
-    options?: requests.CallOptions,
-  ): Promise<backups.ContinuousBackupsOutput> {
-    return this.#run("UpdateContinuousBackups", input, options);
-  }
-
-  /**
-   * Reports whether point-in-time recovery is on, and the earliest and latest restorable times.
-   *
-   * @returns `{ continuousBackupsDescription }`.
-   * @throws CoveyError: TableNotFoundException.
-   * @example
-   * const { continuousBackupsDescription } = await client.describeContinuousBackups({ tableName: "chat" });
-   */
-  describeContinuousBackups(
-    input: requests.TableInput,
-    options?: requests.CallOptions,
-  ): Promise<backups.ContinuousBackupsOutput> {
-    return this.#run("DescribeContinuousBackups", input, options);
-  }
-
-  /**
-   * Restores a table as it was at a time into a new table. Use `waitUntilTableRestored` before the first request to it.
-   *
-   * @returns `{ tableDescription }`.
-   * @throws CoveyError: PointInTimeRecoveryUnavailableException, InvalidRestoreTimeException or
-   *   TableAlreadyExistsException. UnknownOutcomeError if the response is lost.
-   * @example
-   * const restoreDateTime = new Date(Date.now() - 3_600_000);
-   * await client.restoreTableToPointInTime({ sourceTableName: "chat", targetTableName: "old-chat", restoreDateTime });
-   */
-  restoreTableToPointInTime(
-    input: backups.RestoreTableToPointInTimeInput,
-    options?: requests.CallOptions,
-  ): Promise<requests.TableOutput> {
-    return this.#run("RestoreTableToPointInTime", input, options);
-  }
-
-  /**
-   * Starts writing a table's items, or its changes between two times, to a bucket. Needs point-in-time recovery.
-   *
-   * @returns `{ exportDescription }`.
-   * @throws CoveyError: PointInTimeRecoveryUnavailableException or InvalidExportTimeException. UnknownOutcomeError if
-   *   the response is lost.
-   * @example
-   * const { exportDescription } = await client.exportTableToPointInTime({ tableArn, s3Bucket: "exports" });
-   */
-  exportTableToPointInTime(
-    input: backups.ExportTableInput,
-    options?: requests.CallOptions,
-  ): Promise<backups.ExportOutput> {
-    return this.#run("ExportTableToPointInTime", input, options);
-  }
-
-  /**
-   * Describes an export.
-   *
-   * @returns `{ exportDescription }`.
-   * @throws CoveyError: ExportNotFoundException.
-   * @example
-   * const { exportStatus } = (await client.describeExport({ exportArn })).exportDescription;
-   */
-  describeExport(input: backups.ExportInput, options?: requests.CallOptions): Promise<backups.ExportOutput> {
-    return this.#run("DescribeExport", input, options);
-  }
-
-  /**
-   * Lists one page of the exports of the last 90 days.
-   *
-   * @returns `{ exportSummaries }`, and `nextToken` if there are more.
-   * @throws CoveyError: ValidationException if `maxResults` is out of range.
-   * @example
-   * const { exportSummaries } = await client.listExports({ tableArn });
-   */
-  listExports(
-    input: backups.ListExportsInput = {},
-    options?: requests.CallOptions,
-  ): Promise<backups.ListExportsOutput> {
-    return this.#run("ListExports", input, options);
-  }
-
-  /**
-   * Starts creating a table from the objects in a bucket.
-   *
-   * @returns `{ importTableDescription }`.
-   * @throws CoveyError: ResourceInUseException if the table exists. UnknownOutcomeError if the response is lost.
-   * @example
-   * const { importTableDescription } = await client.importTable({
-   *   s3BucketSource: { s3Bucket: "imports", s3KeyPrefix: "users/" },
-   *   inputFormat: "CSV",
-   *   tableCreationParameters: {
-   *     tableName: "users",
-   *     attributeDefinitions: [{ attributeName: "id", attributeType: "N" }],
-   *     keySchema: [{ attributeName: "id", keyType: "HASH" }],
-   *   },
-   * });
-   */
-  importTable(
-    input: backups.ImportTableInput,
-    options?: requests.CallOptions,
-  ): Promise<backups.ImportOutput> {
-    const tableCreationParameters = withBillingMode(input.tableCreationParameters);
-    return this.#run("ImportTable", { ...input, tableCreationParameters }, options);
-  }
-
-  /**
-   * Describes an import, with the numbers of imported and invalid items.
-   *
-   * @returns `{ importTableDescription }`.
-   * @throws CoveyError: ImportNotFoundException.
-   * @example
-   * const { importedItemCount } = (await client.describeImport({ importArn })).importTableDescription;
-   */
-  describeImport(input: backups.ImportInput, options?: requests.CallOptions): Promise<backups.ImportOutput> {
-    return this.#run("DescribeImport", input, options);
-  }
-
-  /**
-   * Lists one page of the imports of the last 90 days.
-   *
-   * @returns `{ importSummaryList }`, and `nextToken` if there are more.
-   * @throws CoveyError: ValidationException if `pageSize` is out of range.
-   * @example
-   * const { importSummaryList } = await client.listImports();
-   */
-  listImports(
-    input: backups.ListImportsInput = {},
-    options?: requests.CallOptions,
-  ): Promise<backups.ListImportsOutput> {
-    return this.#run("ListImports", input, options);
-  }
-
-  /**
-   * Waits until a backup is AVAILABLE.
-   *
-   * @returns `{ backupDescription }`, as from `describeBackup`.
-   * @throws WaiterFailedError if the backup has failed. WaiterTimeoutError, the errors of `describeBackup`, or the
-   *   reason of an aborted signal.
-   * @example
-   * await client.waitUntilBackupAvailable({ backupArn }, { timeoutMs: 600_000 });
-   */
-  waitUntilBackupAvailable(
-    input: backups.BackupInput,
-    options?: WaiterOptions,
-  ): Promise<backups.BackupOutput> {
-    return waitForJob(this.#sender.clock, options, {
-      subject: `backup ${input.backupArn}`,
-      describe: (signal) => this.describeBackup(input, { signal }),
-      stateOf: ({ backupDescription }) => ({ status: backupDescription.backupDetails.backupStatus }),
-    });
-  }
-
-  /**
-   * Waits until a restored table is ACTIVE. Unlike `waitUntilTableExists`, it notices a restore that fails, which
-   * deletes its table.
-   *
-   * @returns `{ table }`, as from `describeTable`.
-   * @throws WaiterFailedError if the table is being deleted, or ResourceNotFoundException if it is gone.
-   *   WaiterTimeoutError, the errors of `describeTable`, or the reason of an aborted signal.
-   * @example
-   * await client.waitUntilTableRestored({ tableName: "chat-restored" }, { timeoutMs: 600_000 });
-   */
-  waitUntilTableRestored(
-    { tableName }: requests.TableInput,
-    options?: WaiterOptions,
-  ): Promise<requests.DescribeTableOutput> {
-    return waitForJob(this.#sender.clock, options, {
-      subject: `restored table ${tableName}`,
-      describe: (signal) => this.describeTable({ tableName }, { signal }),
-      stateOf: ({ table }) => ({ status: table.tableStatus }),
-    });
-  }
-
-  /**
-   * Waits until an export is COMPLETED.
-   *
-   * @returns `{ exportDescription }`, as from `describeExport`.
-   * @throws WaiterFailedError if the export has failed. WaiterTimeoutError, the errors of `describeExport`, or the
-   *   reason of an aborted signal.
-   * @example
-   * const { exportManifest } = (await client.waitUntilExportCompleted({ exportArn })).exportDescription;
-   */
-  waitUntilExportCompleted(
-    input: backups.ExportInput,
-    options?: WaiterOptions,
-  ): Promise<backups.ExportOutput> {
-    return waitForJob(this.#sender.clock, options, {
-      subject: `export ${input.exportArn}`,
-      describe: (signal) => this.describeExport(input, { signal }),
-      stateOf: ({ exportDescription: job }) => ({ ...job, status: job.exportStatus }),
-    });
-  }
-
-  /**
-   * Waits until an import is COMPLETED.
-   *
-   * @returns `{ importTableDescription }`, as from `describeImport`.
-   * @throws WaiterFailedError if the import has failed or was canceled. With the `failureCode` "ItemValidationError",
-   *   the table exists and has the valid items. WaiterTimeoutError, the errors of `describeImport`, or the reason of an
-   *   aborted signal.
-   * @example
-   * await client.waitUntilImportCompleted({ importArn }, { timeoutMs: 600_000 });
-   */
-  waitUntilImportCompleted(
-    input: backups.ImportInput,
-    options?: WaiterOptions,
-  ): Promise<backups.ImportOutput> {
-    return waitForJob(this.#sender.clock, options, {
-      subject: `import ${input.importArn}`,
-      describe: (signal) => this.describeImport(input, { signal }),
-      stateOf: ({ importTableDescription: job }) => ({ ...job, status: job.importStatus }),
-    });
-  }
-
   // Raw requests, transactions, streams and the connections.
 
   /**
@@ -1039,9 +740,5 @@ export class CoveyClient {
   [Symbol.asyncDispose](): Promise<void> {
     this.close();
     return Promise.resolve();
-  }
-
-  async #run<Result>(operation: string, input: object, options?: requests.CallOptions): Promise<Result> {
-    return fromWire(await this.raw(operation, toWire(input), options)) as Result;
   }
 }

@@ -12,6 +12,7 @@ import {
   type NativeItem,
   type NativeValue,
 } from "./marshalling.js";
+import type { CallOptions } from "./requests.js";
 
 export type Json = Record<string, unknown>;
 
@@ -124,4 +125,14 @@ function mapValues(object: Json, change: (value: unknown) => unknown): Json {
 
 function isObject(value: unknown): value is Json {
   return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+/** Runs an operation, converting its input to DynamoDB JSON and its response back to plain values. */
+export async function runOperation<Result>(
+  client: { raw(operation: string, input: Json, options?: CallOptions): Promise<Json> },
+  operation: string,
+  input: object,
+  options?: CallOptions,
+): Promise<Result> {
+  return fromWire(await client.raw(operation, toWire(input), options)) as Result;
 }
