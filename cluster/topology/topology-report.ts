@@ -78,7 +78,7 @@ export function reportOf(
     const { configuration, openIndex, openedEpoch, commitIndex } = consensus;
     if (partition === SYSTEM_PARTITION || !isMoving(configuration)) continue;
     const { epoch, learners } = configuration;
-    const bytes = catchUp.transferredBytes;
+    const bytes = catchUp.receiver.transferredBytes;
     if (bytes > 0) copied.push({ partition, bytes });
     if (openedEpoch === epoch) opened.push({ partition, epoch });
     if (openIndex === undefined) continue;

@@ -5,46 +5,24 @@
  * The lagging replica pulls, so it controls the pace. Each node limits how many partitions catch up concurrently, and
  * the work yields to clients unless they depend on it (S25).
  */
-import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
-import { compareBytes } from "../../core/bytes.js";
-import { groupName } from "../../core/errors.js";
+import { compareBallots } from "../../core/ballot.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
-import { nextInteger } from "../../core/random.js";
 import { reached } from "../../core/reached.js";
-import { StoreCorruptError } from "../../storage/errors.js";
-import type { Mutation, Row } from "../../storage/store.js";
 import type {
   CatchUpRequest,
   CaughtUp,
   Digest,
   HintOffer,
-  Promised,
   TransferChunk,
   TransferRequest,
 } from "../messages.js";
 import type { CatchUpSlots } from "../context/catch-up-slots.js";
 import type { NodeContext } from "../context/node-context.js";
 import { sourceFor, votersOf } from "../../ring/configuration.js";
-import { FailedAssertion } from "../consensus/assertion.js";
-import { EMPTY_LOG } from "../consensus/messages.js";
 import { isReplica, isVoter } from "../consensus/quorum.js";
-import {
-  APPLIED_KEY,
-  compareEnds,
-  encodeApplied,
-  INSTALLING_KEY,
-  isCorrupt,
-  LOG_END,
-  LOG_START,
-  STATE_RANGES,
-  type Applied,
-} from "../log/records.js";
-import type { OperationTable } from "../log/operation-table.js";
-import { readLocks } from "../log/locks.js";
-import type { RangeRecord } from "../log/range-record.js";
-import { readRange, restoreOperations } from "../log/restore.js";
-import { checksumOf, TransferSource, type TransferredReplica } from "./transfer-source.js";
-import { isUrgent, transferStep } from "./urgency.js";
+import { TransferReceiver, type ReceivingReplica } from "./transfer-receiver.js";
+import { checksumOf, TransferSource } from "./transfer-source.js";
+import { isUrgent } from "./urgency.js";
 
 /** How long a lagging replica waits for the leader to bring it up to date before it starts pulling. */
 const PULL_DELAY_MS = 300;
@@ -53,22 +31,12 @@ const REPLY_MS = 3_000;
 /** How long to wait for entries from a snapshot's source before copying the partition again. */
 const SOURCE_WAIT_MS = 3 * REPLY_MS;
 /**
- * If peers keep offering snapshots that lack entries we accepted, we wait this long and then ask a peer to start a new
- * ballot.
- */
-const SHORT_MS = 3_000;
-/**
  * A learner copies from the source named in its move, unless that source lags another peer by more entries than this.
  */
 const SOURCE_LAG_MAX = 1_000;
-/** The whole store counts as corrupt after this many consecutive snapshots cannot be read back. */
-const UNREADABLE_COPIES_MAX = 3;
-
-const NOTHING: Applied = { index: 0, ballot: BALLOT_NONE };
 
 /** The local replica, which both catches up from peers and helps them catch up. */
-interface CatchingUpReplica extends TransferredReplica {
-  readonly operations: OperationTable;
+interface CatchingUpReplica extends ReceivingReplica {
   readonly visibleIndex: LogIndex;
   readonly writer: { readonly unsyncedBytes: number; afterDurable(callback: () => void): void };
   /**
@@ -76,24 +44,13 @@ interface CatchingUpReplica extends TransferredReplica {
    * would restore the vote too early.
    */
   readonly hasLostMemory: boolean;
-  readonly recovery: {
-    quarantine(cause: unknown): void;
-    beginTransfer(): void;
-    finishTransfer(applied: Applied, locks: readonly Row[], range: RangeRecord): void;
-  };
+  readonly recovery: ReceivingReplica["recovery"] & { quarantine(cause: unknown): void };
 }
 
 type Commit = Pick<Digest["partitions"][number], "epoch" | "commitIndex" | "commitBallot">;
 
-interface Installing {
-  /** The last entry that the snapshot includes. */
-  readonly applied: Applied;
-  lastKey: Uint8Array | undefined;
-  /** Total size of the rows received so far. */
-  bytes: number;
-}
-
 export class CatchUp {
+  readonly receiver: TransferReceiver;
   readonly #context: NodeContext;
   readonly #replica: CatchingUpReplica;
   /** Each peer's commit position, from its latest digest. */
@@ -113,21 +70,11 @@ export class CatchUp {
    * installed, only `close` clears it.
    */
   #asked: { peer: NodeId; atMs: number; slots: CatchUpSlots; transferId?: number } | undefined;
-  #transferWanted = false;
-  /**
-   * The last log position that this replica may have acknowledged before it lost its data. Entries up to here may have
-   * been committed with its vote.
-   */
-  #accepted: Applied = NOTHING;
-  /** When we first received a snapshot that lacked entries we had accepted, or undefined if that has not happened. */
-  #shortSinceMs: number | undefined;
-  #installing: Installing | undefined;
   /**
    * The source of the snapshot that was just installed, and when we last made progress with it. It keeps the entries
    * after the snapshot, which other peers may have trimmed (R17).
    */
   #copiedFrom: { readonly peer: NodeId; atMs: number } | undefined;
-  #unreadableCopies = 0;
   readonly #source: TransferSource;
   /** True while catch-up is throttled or waiting for the disk. */
   #isPaused = false;
@@ -141,47 +88,7 @@ export class CatchUp {
     this.#context = options.context;
     this.#replica = options.replica;
     this.#source = new TransferSource(options);
-  }
-
-  /**
-   * Marks this replica's data as incomplete, so that it requests a transfer. The snapshot must include everything that
-   * the replica may have accepted. Otherwise it would vote as if it had never accepted the rest (R16).
-   */
-  needTransfer(accepted: Applied = NOTHING): void {
-    this.#transferWanted = true;
-    if (compareEnds(accepted, this.#accepted) > 0) this.#accepted = accepted;
-  }
-
-  /**
-   * The end of this replica's log, or of the log it lost if that one was further ahead. The index is Infinity while the
-   * lost log's end is unknown.
-   */
-  get acceptedEnd(): Applied {
-    const { lastIndex: index, lastBallot: ballot } = this.#replica.consensus;
-    return compareEnds({ index, ballot }, this.#accepted) > 0 ? { index, ballot } : this.#accepted;
-  }
-
-  /**
-   * Lowers the position that a snapshot must reach to `end`, once it is known that no later entry was committed with
-   * this replica's vote (see voter-state-query.ts).
-   */
-  acceptedAtMost(end: Applied): void {
-    if (compareEnds(end, this.#accepted) < 0) this.#accepted = end;
-  }
-
-  /**
-   * Handles a peer's reply to the Prepare from `#requestNewBallot` by asking a voter to take over. If the peer has
-   * promised its own ballot, it is the leader and will not start a new one, so we ask a follower instead. The follower
-   * is picked at random because some followers may have lost their vote too.
-   */
-  refused(from: NodeId, { ballot, promised, partition, epoch }: Promised): void {
-    if (this.#shortSinceMs === undefined || !sameBallot(ballot, this.#queryBallot)) return;
-    const { self, transport, random } = this.#context;
-    const isOther = (id: NodeId): boolean => id !== self && id !== from && transport.isLinked(id);
-    const followers = votersOf(this.#replica.consensus.configuration).filter(isOther);
-    const leads = promised.nodeId === from && followers.length > 0;
-    const to = leads ? followers[nextInteger(random, followers.length)]! : from;
-    transport.send(to, { kind: "takeOver", partition, epoch, ballot: promised });
+    this.receiver = new TransferReceiver({ ...options, closing: this.#closing.signal });
   }
 
   /** Records the commit position that a peer reported. */
@@ -223,7 +130,7 @@ export class CatchUp {
       this.#copiedFrom = undefined;
     if (this.#asked !== undefined || this.#isPaused) return;
     const best = this.#bestPeer();
-    if (this.#transferWanted) {
+    if (this.receiver.isTransferWanted) {
       if (best !== undefined && !this.#replica.hasLostMemory)
         this.#askTransfer(this.#namedSource(best.commitIndex) ?? best.peer, nowMs);
       return;
@@ -247,11 +154,6 @@ export class CatchUp {
   startAsLearner(nowMs: number): void {
     const source = this.#namedSource(0);
     if (source !== undefined && !this.#replica.hasLostMemory) this.#askTransfer(source, nowMs);
-  }
-
-  /** Bytes of rows received by the current transfer, or 0 if none is running. */
-  get transferredBytes(): number {
-    return this.#installing?.bytes ?? 0;
   }
 
   /** Trimming past this log index would force a peer to restart its transfer. Infinity if there is no limit. */
@@ -283,8 +185,11 @@ export class CatchUp {
         return this.#source.receive(from, message);
       case "transferChunk":
         this.#work = this.#work
-          .then(() => this.#install(from, message))
-          .catch((error: unknown) => this.#installFailed(error));
+          .then(() => this.#onChunk(from, message))
+          .catch((error: unknown) => {
+            this.#finishAsking();
+            this.receiver.installFailed(error);
+          });
     }
   }
 
@@ -328,7 +233,7 @@ export class CatchUp {
    * entries that we accepted. A source that lags must be ahead of us, or lagging replicas could copy from each other forever.
    */
   #namedSource(newest: LogIndex): NodeId | undefined {
-    if (this.#shortSinceMs !== undefined) return undefined;
+    if (this.receiver.needsNewerSnapshot) return undefined;
     const { self, transport } = this.#context;
     const { commitIndex, configuration } = this.#replica.consensus;
     const indexMin = Math.min(newest, Math.max(commitIndex + 1, newest - SOURCE_LAG_MAX));
@@ -412,7 +317,7 @@ export class CatchUp {
     if (message.trimmed) {
       // The snapshot's source may still have these entries, so wait for it unless clients need this replica now.
       if (this.#copiedFrom === undefined || isUrgent(this.#context, this.#replica, self))
-        this.#transferWanted = true;
+        this.receiver.needTransfer();
       return;
     }
     if (this.#replica.consensus.conflictsWith(message.entries)) {
@@ -425,7 +330,7 @@ export class CatchUp {
     this.#context.handoff.entriesCaughtUp += news.length;
     // Stop if a transfer is needed. A replica that has lost its vote ignores these entries, so asking for more would
     // loop forever and the transfer would never start.
-    if (this.#transferWanted) return;
+    if (this.receiver.isTransferWanted) return;
     if (news.length > 0 && last < message.commitIndex) this.#askForMore(from, message.commitIndex - last);
   }
 
@@ -448,7 +353,7 @@ export class CatchUp {
     ready
       .then(() => {
         this.#isPaused = false;
-        if (!this.#closed && !this.#transferWanted)
+        if (!this.#closed && !this.receiver.isTransferWanted)
           clock.atTurnEnd(() => this.#askEntries(peer, clock.monotonicMs()));
       })
       .catch(fail);
@@ -462,150 +367,43 @@ export class CatchUp {
     if (!slots.take()) return;
     const transferId = this.#context.newTransferId();
     this.#asked = { peer, atMs: nowMs, slots, transferId };
-    this.#installing = undefined;
-    this.#requestChunk(peer, transferId, undefined);
+    this.receiver.restart();
+    this.#requestChunk(peer, transferId);
   }
 
-  #requestChunk(peer: NodeId, transferId: number, afterKey: Uint8Array | undefined): void {
+  #requestChunk(peer: NodeId, transferId: number): void {
+    const afterKey = this.receiver.lastKey;
     const { header } = this.#replica.consensus;
     this.#context.transport.send(peer, { kind: "transferRequest", ...header, transferId, afterKey });
   }
 
-  async #install(from: NodeId, chunk: TransferChunk): Promise<void> {
+  async #onChunk(from: NodeId, chunk: TransferChunk): Promise<void> {
     const asked = this.#asked;
     if (asked?.peer !== from || chunk.transferId !== asked.transferId) return;
-    const { consensus, family } = this.#replica;
     if (chunk.refused || chunk.checksum !== checksumOf(chunk.rows)) {
       reached("a source refuses a transfer");
       // Skip this peer until it reports progress again.
       this.#skipPeer(from);
       return this.#finishAsking();
     }
-    // If our first request was delivered twice, the peer may have opened two snapshots under the same id. They can
-    // continue each other only if they have the same applied index.
-    if (this.#installing !== undefined && chunk.appliedIndex !== this.#installing.applied.index) return;
-    // Ignore duplicates. Each one would request the next chunk, which would multiply the duplicates.
-    if (isRepeated(chunk, this.#installing?.lastKey)) return;
+    if (!this.receiver.isNext(chunk)) return;
     // Suspend the request's timeout while we write. Otherwise a slow local disk could start a second transfer that
     // interleaves with this one.
     asked.atMs = Infinity;
-    const { self, store, handoff, background } = this.#context;
-    if (this.#installing === undefined) {
-      // Reject a snapshot that lacks entries we accepted, because they may have been committed with our vote. If we
-      // still have our log, catch up from log entries instead. Otherwise wait for a newer snapshot from any peer.
-      const shown = { index: chunk.appliedIndex, ballot: chunk.appliedBallot };
-      const accepted = this.acceptedEnd;
-      if (compareEnds(accepted, shown) > 0) {
-        reached("a snapshot lacks entries that its receiver has accepted");
-        if (consensus.canVote) this.#transferWanted = false;
-        else this.#requestNewBallot(from);
-        return this.#finishAsking();
-      }
-      this.#shortSinceMs = undefined;
-      this.#replica.recovery.beginTransfer();
-      handoff.transfersBegun++;
-      // Persist the position that a snapshot must reach if this transfer is interrupted. Use the end of our accepted
-      // entries if it is known: the source may fail, and the other peers may be behind this snapshot.
-      const needed = encodeApplied(Number.isFinite(accepted.index) ? accepted : shown);
-      await store.write([{ family, key: INSTALLING_KEY, value: needed }], { sync: "always" });
-      const cleared: Mutation[] = [...STATE_RANGES, { gte: LOG_START, lt: LOG_END }].map(({ gte, lt }) => ({
-        family,
-        key: gte,
-        end: lt,
-      }));
-      await store.write([...cleared, { family, key: APPLIED_KEY }], { sync: "none" });
-      this.#installing = { applied: shown, lastKey: undefined, bytes: 0 };
-    }
-    const installing = this.#installing;
-    if (consensus.isComplete)
-      throw new FailedAssertion("R16", "a replica kept its vote during a transfer", consensus.partition);
-    const { overdue } = chunk;
-    await transferStep(this.#context, this.#replica, { receiver: self, overdue }, () =>
-      store.fill(family, chunk.rows),
-    );
-    const bytes = chunk.rows.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
-    handoff.transferBytes += bytes;
-    installing.bytes += bytes;
-    installing.lastKey = chunk.rows.at(-1)?.key ?? installing.lastKey;
-    if (!chunk.last) {
-      if (this.#closed) return;
-      asked.atMs = this.#context.clock.monotonicMs();
-      return this.#requestChunk(from, chunk.transferId, installing.lastKey);
-    }
+    if (!this.receiver.admit(from, chunk)) return this.#finishAsking();
+    const isComplete = await this.receiver.install(chunk);
     if (this.#closed) return;
-    const { applied } = installing;
-    if (compareEnds(this.acceptedEnd, applied) > 0)
-      throw new FailedAssertion("R18", `a transfer ends too early, at ${applied.index}`, consensus.partition);
-    // Load the operations and locks before marking the transfer as finished, so that it restarts if they are
-    // unreadable.
-    this.#replica.operations.clear();
-    const pace =
-      overdue || isUrgent(this.#context, this.#replica, self)
-        ? undefined
-        : background.pacer("transfer", this.#closing.signal);
-    await restoreOperations(store, family, this.#replica.operations, pace);
-    const locks = await readLocks(store, family);
-    const range = await readRange(store, family);
-    await store.write(
-      [
-        { family, key: APPLIED_KEY, value: encodeApplied(applied) },
-        { family, key: INSTALLING_KEY },
-      ],
-      { sync: "always" },
-    );
-    handoff.transfersFinished++;
-    this.#copiedFrom = { peer: from, atMs: this.#context.clock.monotonicMs() };
-    this.#unreadableCopies = 0;
-    this.#installing = undefined;
-    this.#transferWanted = false;
-    this.#accepted = NOTHING;
+    const nowMs = this.#context.clock.monotonicMs();
+    if (!isComplete) {
+      asked.atMs = nowMs;
+      return this.#requestChunk(from, chunk.transferId);
+    }
+    this.#copiedFrom = { peer: from, atMs: nowMs };
     this.#behindSinceMs = undefined;
-    this.#replica.recovery.finishTransfer(applied, locks, range);
     this.#finishAsking();
-  }
-
-  /**
-   * Retries the transfer if the data was corrupt right after being written. Any other error stops the node (R15). So
-   * does a bad block that survives repeated transfers, which can happen because RocksDB still reads the block at the
-   * end of a deleted range.
-   */
-  #installFailed(error: unknown): void {
-    this.#installing = undefined;
-    this.#finishAsking();
-    if (isCorrupt(error) && ++this.#unreadableCopies >= UNREADABLE_COPIES_MAX)
-      this.#context.fail(
-        new StoreCorruptError(`the store of ${groupName(this.#replica.consensus.partition)}`, error),
-      );
-    else this.#replica.readFailed(error);
-  }
-
-  /**
-   * Triggers a new ballot so that the peers' logs overtake ours. The peers will never commit entries that only this
-   * replica accepted, and their logs do not grow without writes, but a new ballot's OPEN entry puts them ahead. We send
-   * a Prepare that cannot be granted, to learn which ballot the peer has promised, and `refused` then asks for a
-   * takeover. Nothing is sent for the first `SHORT_MS`, because the missing entries may still be in flight.
-   */
-  #requestNewBallot(peer: NodeId): void {
-    const { clock, transport } = this.#context;
-    const { header } = this.#replica.consensus;
-    this.#shortSinceMs ??= clock.monotonicMs();
-    if (clock.monotonicMs() - this.#shortSinceMs < SHORT_MS) return;
-    transport.send(peer, { kind: "prepare", ...header, ballot: this.#queryBallot, ...EMPTY_LOG });
   }
 
   get #closed(): boolean {
     return this.#closing.signal.aborted;
   }
-
-  get #queryBallot(): Ballot {
-    return { round: 0, nodeId: this.#context.self, boot: this.#context.boot };
-  }
-}
-
-/**
- * Whether a chunk repeats rows that were already received. Even a last chunk can: a second snapshot may group the same
- * operations into other records, and records that overlap would hide operations from a retry (R11).
- */
-function isRepeated({ rows: [first] }: TransferChunk, lastKey: Uint8Array | undefined): boolean {
-  return first !== undefined && lastKey !== undefined && compareBytes(first.key, lastKey) <= 0;
 }

@@ -1,6 +1,6 @@
 /**
  * The sending side of a transfer (R18). It serves a consistent snapshot of a partition, page by page as the receiver
- * requests it, followed by the operations that are still in the log. The receiving side is in catch-up.ts.
+ * requests it, followed by the operations that are still in the log. The receiving side is in transfer-receiver.ts.
  *
  * A repeated first request can open a second snapshot under the same transfer id. At the same applied index, it has the
  * same rows, but a trim may have moved operations from the log into records. So a chunk that ends among the operations

@@ -167,7 +167,7 @@ export class PartitionReplica {
     );
     this.catchUp = new CatchUp({ context, replica: this });
     this.scrub = new ScrubSource({ context, replica: this });
-    if (!restored.complete) this.catchUp.needTransfer(restored.accepted);
+    if (!restored.complete) this.catchUp.receiver.needTransfer(restored.accepted);
     const { consensus, catchUp } = this;
     this.#voteRecovery = new VoteRecovery({ context, consensus, catchUp, forgotten: restored.forgotten });
     this.recovery = new ReplicaRecovery({
@@ -330,7 +330,7 @@ export class PartitionReplica {
         break;
       case "promised":
         this.#voteRecovery.heard(from, message);
-        this.catchUp.refused(from, message);
+        this.catchUp.receiver.refused(from, message);
         this.consensus.receive(from, message, now);
         break;
       case "caughtUp":

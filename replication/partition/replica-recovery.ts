@@ -1,7 +1,7 @@
 /** Takes a replica out of service when its data is corrupt or is being replaced, and brings it back after a transfer (R15, R18). */
 import { SnapshotLostError } from "../../storage/errors.js";
 import type { Row } from "../../storage/store.js";
-import type { CatchUp } from "../catch-up/catch-up.js";
+import type { TransferReceiver } from "../catch-up/transfer-receiver.js";
 import type { Replica } from "../consensus/replica.js";
 import type { NodeContext } from "../context/node-context.js";
 import type { LogRetention } from "../log/log-retention.js";
@@ -14,7 +14,7 @@ interface ReplicaRecoveryOptions {
   readonly consensus: Replica;
   readonly applied: Pick<AppliedState, "abandon" | "replaced">;
   readonly log: Pick<LogRetention, "reset">;
-  readonly catchUp: Pick<CatchUp, "needTransfer">;
+  readonly catchUp: { readonly receiver: Pick<TransferReceiver, "needTransfer"> };
   readonly isClosed: () => boolean;
   /** Stops the replica from voting, and fails or redirects its pending requests. */
   readonly loseVote: () => void;
@@ -50,7 +50,7 @@ export class ReplicaRecovery {
     this.#isQuarantined = true;
     context.counters.quarantines++;
     context.onCorruption({ kind: "quarantined", partition: consensus.partition, cause });
-    catchUp.needTransfer();
+    catchUp.receiver.needTransfer();
     loseVote();
     wake();
   }

@@ -10,7 +10,7 @@
  * Source: Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018, sections 3.3 and 3.4.
  */
 import type { NodeId } from "../../core/ids.js";
-import type { CatchUp } from "../catch-up/catch-up.js";
+import type { TransferReceiver } from "../catch-up/transfer-receiver.js";
 import type { Replica } from "../consensus/replica.js";
 import type { NodeContext } from "../context/node-context.js";
 import type { Prepare, Promised } from "../messages.js";
@@ -19,7 +19,7 @@ import { VoterStateQuery } from "./voter-state-query.js";
 interface VoteRecoveryOptions {
   readonly context: Pick<NodeContext, "self" | "boot" | "transport" | "isFenced">;
   readonly consensus: Replica;
-  readonly catchUp: Pick<CatchUp, "acceptedAtMost" | "acceptedEnd">;
+  readonly catchUp: { readonly receiver: Pick<TransferReceiver, "acceptedAtMost" | "acceptedEnd"> };
   /** See `Restored.forgotten`. */
   readonly forgotten: boolean;
 }
@@ -46,7 +46,7 @@ export class VoteRecovery {
     const { context, consensus, catchUp } = this.#options;
     if (this.hasLostMemory) return this.#inquiry!.asked(from, message);
     if (message.ballot.round !== 0 || consensus.canVote) return;
-    const { ballot: lastBallot, index: lastIndex } = catchUp.acceptedEnd;
+    const { ballot: lastBallot, index: lastIndex } = catchUp.receiver.acceptedEnd;
     if (!Number.isFinite(lastIndex)) return;
     const { header, promised, commitIndex } = consensus;
     const state = { promised, lastBallot, lastIndex, commitIndex };
@@ -75,7 +75,7 @@ export class VoteRecovery {
     const { promised, accepted } = memory;
     if (forgotten) {
       consensus.promiseAtLeast(promised);
-      catchUp.acceptedAtMost(accepted);
+      catchUp.receiver.acceptedAtMost(accepted);
       this.#inquiry = undefined;
     } else {
       consensus.requireAtLeast(promised, { lastBallot: accepted.ballot, lastIndex: accepted.index });

@@ -185,7 +185,7 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     "R18",
     "a transfer merges instead of replacing",
     patch(
-      CATCH_UP,
+      "replication/catch-up/transfer-receiver.ts",
       "[...STATE_RANGES, { gte: LOG_START, lt: LOG_END }]",
       "[{ gte: LOG_START, lt: LOG_END }]",
     ),

@@ -2,6 +2,7 @@
 import { caughtBy, patch, type Mutant, type Patch } from "./mutant.js";
 
 const CATCH_UP = "replication/catch-up/catch-up.ts";
+const RECEIVER = "replication/catch-up/transfer-receiver.ts";
 const SOURCE = "replication/catch-up/transfer-source.ts";
 
 /**
@@ -10,15 +11,17 @@ const SOURCE = "replication/catch-up/transfer-source.ts";
  * the patches are harmless.
  */
 const CHECKS_PER_TRANSFER: readonly Patch[] = [
+  patch(CATCH_UP, "isNext(chunk)", "isNext(chunk, asked)"),
+  patch(RECEIVER, "isNext(chunk: TransferChunk)", "isNext(chunk, asked)"),
   {
-    file: CATCH_UP,
+    file: RECEIVER,
     from: "this.#installing !== undefined && chunk.appliedIndex !== this.#installing.applied.index",
     to: "chunk.appliedIndex !== (asked.index ??= chunk.appliedIndex)",
   },
   {
-    file: CATCH_UP,
-    from: "if (isRepeated(chunk, this.#installing?.lastKey)) return;",
-    to: "if (isRepeated(chunk, asked.lastKey)) return; asked.lastKey = chunk.rows.at(-1)?.key;",
+    file: RECEIVER,
+    from: "return !isRepeated(chunk, this.lastKey);",
+    to: "if (isRepeated(chunk, asked.lastKey)) return false; asked.lastKey = chunk.rows.at(-1)?.key; return true;",
   },
 ];
 
@@ -40,7 +43,7 @@ export const TRANSFER_MUTANTS: readonly Mutant[] = [
   mutant(
     "R18",
     "a transfer goes on from a second snapshot",
-    patch(CATCH_UP, "chunk.appliedIndex !== this.#installing.applied.index", "false"),
+    patch(RECEIVER, "chunk.appliedIndex !== this.#installing.applied.index", "false"),
   ),
   mutant(
     "R18",

@@ -90,7 +90,7 @@ async function until(isTrue: () => boolean): Promise<void> {
 
 /** Waits until a transfer has cleared n1's rows and restored only the first one. */
 const untilCleared = (partition: number) =>
-  until(() => n1.driver.replicaOf(partition)!.catchUp.transferredBytes > 0);
+  until(() => n1.driver.replicaOf(partition)!.catchUp.receiver.transferredBytes > 0);
 
 function moveTo({ driver }: ReplicaNode, voters: readonly string[]): Promise<void> {
   const configurations = [{ epoch: 4, voters: [voters], learners: [] }, cluster.configurations.at(-1)!];

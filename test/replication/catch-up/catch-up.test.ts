@@ -209,7 +209,7 @@ describe("a replica that may not vote until it gets a snapshot with a higher bal
   function loseVote(node: ReplicaNode, round: number): void {
     const replica = node.driver.replicaOf(0)!;
     const ballot: Ballot = { round, nodeId: node.nodeId, boot: 1 };
-    replica.catchUp.needTransfer({ index: replica.consensus.lastIndex, ballot });
+    replica.catchUp.receiver.needTransfer({ index: replica.consensus.lastIndex, ballot });
     replica.recovery.quarantine(new Error("for a test"));
   }
 
@@ -257,7 +257,7 @@ describe("a replica that may not vote until it gets a snapshot with a higher bal
         promised,
         ...end,
       } as const;
-      scene.away.driver.replicaOf(0)!.catchUp.refused(from, reply);
+      scene.away.driver.replicaOf(0)!.catchUp.receiver.refused(from, reply);
       await scene.pass(100);
       return askedNodes;
     };

@@ -95,7 +95,7 @@ describe("a snapshot transfer between replicas", () => {
     const { catchUp, consensus } = node.driver.replicaOf(0)!;
     const { lastIndex, lastBallot } = consensus;
     cluster.network.faults = { ...CALM, lossRate: 1 };
-    catchUp.needTransfer();
+    catchUp.receiver.needTransfer();
     const arrive = async (transfer: number, appliedIndex: number, last: boolean): Promise<void> => {
       const transferId = firstIdOf(bootIdOf(node.identity.startId)) + transfer;
       const about = { partition: 0, epoch: 1, transferId, appliedIndex, appliedBallot: lastBallot };

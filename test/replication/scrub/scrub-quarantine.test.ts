@@ -198,7 +198,7 @@ test("a partition keeps accepting writes when its leader is quarantined as corru
   const others = [0, 1, 2].filter((i) => nodes[i] !== leader);
   // Make the replica believe that it accepted entries that no other node has, so that only new writes can unblock it.
   const { lastIndex, lastBallot } = replicaOf(leader);
-  leader.driver.replicaOf(0)!.catchUp.needTransfer({ index: lastIndex + 2, ballot: lastBallot });
+  leader.driver.replicaOf(0)!.catchUp.receiver.needTransfer({ index: lastIndex + 2, ballot: lastBallot });
   leader.driver.replicaOf(0)!.recovery.quarantine(new Error("for a test"));
   for (let i = 0; i < 4; i++) await put(fixture, i, i, others[i % 2]);
   await world.run(world.nowMs + 8_000);
@@ -209,7 +209,7 @@ test("a corrupt replica that had accepted entries that no peer has is rebuilt ev
   const { world, nodes } = await threeNodes(5);
   const leader = nodes.find((node) => replicaOf(node).isLeading)!;
   const { lastIndex, lastBallot } = replicaOf(leader);
-  leader.driver.replicaOf(0)!.catchUp.needTransfer({ index: lastIndex + 40, ballot: lastBallot });
+  leader.driver.replicaOf(0)!.catchUp.receiver.needTransfer({ index: lastIndex + 40, ballot: lastBallot });
   leader.driver.replicaOf(0)!.recovery.quarantine(new Error("for a test"));
   await world.run(world.nowMs + 12_000);
   expect(replicaOf(leader).canVote).toBe(true);
