@@ -1,4 +1,5 @@
 /** Mutants of the layers above the log: reads, conditions, retries, catch-up and trimming. */
+import { SYSTEM_PARTITION } from "../../core/ids.js";
 import { caughtBy, patch, type Mutant } from "./mutant.js";
 
 const CATCH_UP = "replication/catch-up/catch-up.ts";
@@ -166,6 +167,15 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     "R20",
     "hints are dropped: nobody hands over what a replica missed",
     patch(CATCH_UP, "if (nowMs - this.#behindSinceMs >= PULL_DELAY_MS) this.#askEntries(source, nowMs);"),
+  ),
+  mutant(
+    "R39",
+    "the system group never regains its vote after a damaged last record",
+    patch(
+      "replication/consensus/replica.ts",
+      "this.#acceptor.requiredEnd = end;",
+      `if (this.partition !== ${SYSTEM_PARTITION}) this.#acceptor.requiredEnd = end;`,
+    ),
   ),
   mutant(
     "R17",

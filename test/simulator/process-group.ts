@@ -50,12 +50,13 @@ export abstract class ProcessGroup<
   }
 
   get partitions(): PartitionReplicas<Node>[] {
-    return Array.from({ length: this.partitionCount }, (_, partition) => this.replicasOf(partition));
+    const { nodesUp } = this;
+    return Array.from({ length: this.partitionCount }, (_, partition) => this.replicasOf(partition, nodesUp));
   }
 
-  /** Returns the replicas that the running nodes have of a partition, or of the system group. */
-  replicasOf(partition: number): PartitionReplicas<Node> {
-    const replicas = this.nodesUp.flatMap((node) => {
+  /** Returns a partition's replicas on the running nodes. Also accepts the system group. */
+  replicasOf(partition: number, nodesUp = this.nodesUp): PartitionReplicas<Node> {
+    const replicas = nodesUp.flatMap((node) => {
       const replica = node.driver.replicaOf(partition);
       return replica === undefined ? [] : [{ node, replica }];
     });

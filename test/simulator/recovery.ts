@@ -7,6 +7,7 @@ import { checkProgress, type Probe } from "../checkers/progress.js";
 import { InvariantViolation } from "../checkers/violation.js";
 import { SYSTEM_PARTITION } from "../../core/ids.js";
 import type { Random } from "../../core/random.js";
+import { votersOf } from "../../ring/configuration.js";
 import type { PartitionReplicas, ProcessGroup } from "./process-group.js";
 import type { SimulatedProcess } from "./process.js";
 import { flippedOn } from "./replayed-state.js";
@@ -70,7 +71,7 @@ export class Recovery<Node extends SimulatedProcess> {
     }
     // At first, require agreement only on committed entries. Uncommitted entries may stay in a replica's log until the
     // next write commits or replaces them.
-    await this.#converge(() => hasAgreed(this.#cluster) && isInAgreement(this.#systemGroup));
+    await this.#converge(() => hasAgreed(this.#cluster));
     await this.#probe();
     await this.#converge(() => hasConverged(this.#cluster));
     await this.#heal();
@@ -79,7 +80,7 @@ export class Recovery<Node extends SimulatedProcess> {
 
   /** Checks that, once writes stop, replicas converge and all hints drain (I6, I7). */
   async #converge(isDone: () => boolean): Promise<void> {
-    if (!(await this.#reaches(CONVERGE_MS, isDone)))
+    if (!(await this.#reaches(CONVERGE_MS, () => isDone() && this.#hasSystemGroupAgreed)))
       throw new InvariantViolation("I6", `replicas do not converge: ${this.#describe()}`);
     if (!(await this.#reaches(CONVERGE_MS, () => this.#hints.every(({ entries }) => entries === 0))))
       checkHintsDrained(this.#hints);
@@ -110,6 +111,14 @@ export class Recovery<Node extends SimulatedProcess> {
 
   get #systemGroup(): PartitionReplicas<Node> {
     return this.#cluster.replicasOf(SYSTEM_PARTITION);
+  }
+
+  /** Whether all of the system group's voters are running, and all of its running replicas agree. */
+  get #hasSystemGroupAgreed(): boolean {
+    const group = this.#systemGroup;
+    const running = new Set(group.replicas.map(({ node }) => node.nodeId));
+    const voters = group.replicas.flatMap(({ replica }) => votersOf(replica.consensus.configuration));
+    return voters.length > 0 && voters.every((voter) => running.has(voter)) && isInAgreement(group);
   }
 
   get #lacksVotes(): boolean {

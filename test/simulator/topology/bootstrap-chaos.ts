@@ -17,8 +17,8 @@ import { World } from "../world/world.js";
 
 const CHAOS_MS = 12_000;
 /**
- * A wiped node gets its name back only when its old identity is declared dead. A node that lost all four peers takes
- * itself for slow, and needs up to 7 probes of 9 s (Lifeguard). A suspicion of 18 s and a few syncs, 30 s apart, follow.
+ * A wiped node gets its name back only when its old identity is declared dead. A node that lost all four peers assumes
+ * it is slow itself, and needs up to 7 probes of 9 s (Lifeguard). A suspicion of 18 s and a few syncs, 30 s apart, follow.
  */
 const REST_MS = 180_000;
 const KINDS: readonly FaultKind[] = ["crash", "powerCut", "cutOneWay", "cutPair", "isolate", "badNetwork"];
