@@ -100,7 +100,7 @@ export class TransferReceiver {
   }
 
   /**
-   * Marks this replica's data as incomplete, so that it requests a transfer. The snapshot must include everything that
+   * Records that this replica needs a transfer, which `CatchUp` then requests. The snapshot must include everything that
    * the replica may have accepted. Otherwise it would vote as if it had never accepted the rest (R16).
    */
   needTransfer(accepted: Applied = NOTHING): void {
@@ -191,7 +191,7 @@ export class TransferReceiver {
   }
 
   /**
-   * Retries the transfer if the data was corrupt right after being written. Any other error stops the node (R15). So
+   * Allows another transfer if the data was corrupt right after being written. Any other error stops the node (R15). So
    * does a bad block that survives repeated transfers, which can happen because RocksDB still reads the block at the
    * end of a deleted range.
    */
