@@ -24,10 +24,9 @@ const HASH = 20;
 const ROW_BYTES = 24;
 const KEY_BYTES = 28;
 const SIZE = 30;
-const ERROR = 32;
 /** The offset of the code in the page. */
-const CODE = 36;
-const HEADER_BYTES = 38;
+const CODE = 32;
+const HEADER_BYTES = 34;
 
 const DEAD_BYTES_MAX = PAGE_BYTES / 4;
 const ENTRIES_PER_BUCKET_MAX = 2;
@@ -91,10 +90,9 @@ export class CodeTable {
     page.fields.setUint32(at + ROW_BYTES, rowBytes, true);
     page.bytes.set(filterValues, at + HEADER_BYTES);
     page.bytes.set(key, at + HEADER_BYTES + filterValues.length);
-    const { scale, norm, error } = this.#options.quantizer.encode(floats, this.#codeOf(address));
+    const { scale, norm } = this.#options.quantizer.encode(floats, this.#codeOf(address));
     page.fields.setFloat64(at + SCALE, scale, true);
     page.fields.setFloat64(at + NORM, norm, true);
-    page.fields.setFloat32(at + ERROR, error, true);
   }
 
   delete(key: Uint8Array): void {
@@ -150,12 +148,7 @@ export class CodeTable {
       if (rowBytes === 0 || filter?.(bytes, at + HEADER_BYTES) === false) continue;
 
       const sum = dot(address + fields.getUint16(at + CODE, true), codeBytes);
-      const bound = bounds.of(
-        sum,
-        fields.getFloat64(at + SCALE, true),
-        fields.getFloat64(at + NORM, true),
-        fields.getFloat32(at + ERROR, true),
-      );
+      const bound = bounds.of(sum, fields.getFloat64(at + SCALE, true), fields.getFloat64(at + NORM, true));
       if (bound < best.limit) {
         const key = bytes.toString("latin1", next - fields.getUint16(at + KEY_BYTES, true), next);
         best.add({ bound, rowBytes, key });

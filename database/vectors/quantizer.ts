@@ -1,11 +1,15 @@
 /**
  * Scalar quantization (V3), and the bounds that follow from it (V6).
  *
- * A vector is normalized for `COSINE`, the group's center is subtracted, and the rest is rounded to multiples of a scale. Each
- * rounding error is taken to be uniform, with a standard deviation of scale / √12 (Widrow and Kollár, "Quantization Noise",
- * 2008, chapter 4). With up to three dimensions, a bound always holds. With more, it fails about once in a thousand, and only
- * slightly. Elements that round to zero are not random errors, but a lost part of the vector, so they count in full.
+ * A vector is normalized for `COSINE`, the group's center is subtracted, and the rest is rounded to multiples of a scale.
+ *
+ * With plain rounding, similar elements have similar errors, which add up in a product instead of canceling out. So each dimension
+ * gets a fixed random offset (dither) before rounding, which a search subtracts again. The errors of one vector are then
+ * independent and uniform, with a standard deviation of scale / √12 (subtractive dither: Gray and Stockham, "Dithered
+ * Quantizers", 1993). With up to three dimensions, a bound always holds. With more, it fails less than once in 10,000,
+ * unless the vector or the query is crafted to match the dither.
  */
+import { SeededRandom } from "../../core/random.js";
 import type { DistanceFunction } from "../tables/derived-data.js";
 import { DIMENSIONS_MAX } from "../records/vector-value.js";
 import { dot } from "./distance.js";
@@ -13,7 +17,14 @@ import { dot } from "./distance.js";
 const CODE_MAX = 127;
 /** With 12 bits, the kernel's sum fits in 32 bits even for DIMENSIONS_MAX. */
 const QUERY_MAX = 2_047;
-const STANDARD_ERRORS = 3;
+const STANDARD_ERRORS = 4;
+/** How much rounding a code may change its product with a unit vector, in steps. */
+const CODE_ERROR = STANDARD_ERRORS / Math.sqrt(12);
+/** The same for a query. Its dither is not subtracted, so its standard deviation can reach half a step. */
+const QUERY_ERROR = STANDARD_ERRORS / 2;
+
+const CODE_DITHER = ditherOf(0xc0de);
+const QUERY_DITHER = ditherOf(0xf1d0);
 
 /** Holds the centered vector while it is rounded. */
 const centered = new Float64Array(DIMENSIONS_MAX);
@@ -23,8 +34,6 @@ export interface Rounding {
   readonly scale: number;
   /** The length of the centered vector. */
   readonly norm: number;
-  /** How much the rounding may change a product with a unit vector, in steps. */
-  readonly error: number;
 }
 
 export class Quantizer {
@@ -44,7 +53,7 @@ export class Quantizer {
 
   /** Quantizes the vector to 8-bit integers in `code`. */
   encode(floats: Float32Array, code: Int8Array): Rounding {
-    return this.#round(floats, 1, CODE_MAX, code);
+    return this.#round(floats, 1, CODE_MAX, CODE_DITHER, code);
   }
 
   /** Writes the rounded query to `rounded`. */
@@ -52,11 +61,18 @@ export class Quantizer {
     // A zero query has cosine distance 1 to everything. A looser bound would make the search read every row.
     if (this.#factorOf(query) === 0) return { of: () => 1 };
     const isProduct = this.#distance === "DOT_PRODUCT";
-    const rounding = this.#round(query, isProduct ? 0 : 1, QUERY_MAX, rounded);
-    return new QueryBounds(this.#distance, rounding, isProduct ? dot(query, this.#center) : 0);
+    const rounding = this.#round(query, isProduct ? 0 : 1, QUERY_MAX, QUERY_DITHER, rounded);
+    const ditherProduct = query.reduce((sum, _, i) => sum + rounded[i]! * CODE_DITHER[i]!, 0);
+    return new QueryBounds(this.#distance, rounding, isProduct ? dot(query, this.#center) : 0, ditherProduct);
   }
 
-  #round(floats: Float32Array, centers: 0 | 1, max: number, rounded: Int8Array | Int16Array): Rounding {
+  #round(
+    floats: Float32Array,
+    centers: 0 | 1,
+    max: number,
+    dither: Float64Array,
+    rounded: Int8Array | Int16Array,
+  ): Rounding {
     const center = this.#center;
     const factor = this.#factorOf(floats);
     let largest = 0;
@@ -68,17 +84,9 @@ export class Quantizer {
       squares += value * value;
     }
     const inverse = largest === 0 ? 0 : max / largest;
-    let lost = 0;
-    for (let i = 0; i < center.length; i++) {
-      const steps = centered[i]! * inverse;
-      rounded[i] = Math.floor(steps + 0.5);
-      if (rounded[i] === 0) lost += steps * steps;
-    }
-    return {
-      scale: largest / max,
-      norm: Math.sqrt(squares),
-      error: Math.sqrt(STANDARD_ERRORS ** 2 / 12 + lost),
-    };
+    for (let i = 0; i < center.length; i++)
+      rounded[i] = Math.floor(centered[i]! * inverse + dither[i]! + 0.5);
+    return { scale: largest / max, norm: Math.sqrt(squares) };
   }
 
   #factorOf(floats: Float32Array): number {
@@ -95,17 +103,20 @@ class QueryBounds {
   readonly #distance: DistanceFunction;
   readonly #query: Rounding;
   readonly #centerProduct: number;
+  readonly #ditherProduct: number;
 
-  constructor(distance: DistanceFunction, query: Rounding, centerProduct: number) {
+  constructor(distance: DistanceFunction, query: Rounding, centerProduct: number, ditherProduct: number) {
     this.#distance = distance;
     this.#query = query;
     this.#centerProduct = centerProduct;
+    this.#ditherProduct = ditherProduct;
   }
 
   /** `sum` is the product of the rounded query and a code with this `Rounding`. */
-  of(sum: number, scale: number, norm: number, error: number): number {
+  of(sum: number, scale: number, norm: number): number {
     const query = this.#query;
-    const product = sum * scale * query.scale + error * scale * query.norm + query.error * query.scale * norm;
+    const estimate = (sum - this.#ditherProduct) * scale * query.scale;
+    const product = estimate + CODE_ERROR * scale * query.norm + QUERY_ERROR * query.scale * norm;
     if (this.#distance === "DOT_PRODUCT") return -product - this.#centerProduct;
     const squared = Math.max(0, norm * norm + query.norm * query.norm - 2 * product);
     return this.#distance === "COSINE" ? squared / 2 : Math.sqrt(squared);
@@ -120,6 +131,12 @@ export function isOffCenter(sample: readonly Float32Array[]): boolean {
     return 4 * dot(rest, rest) < dot(floats, floats);
   });
   return 2 * improved.length > sample.length;
+}
+
+/** Returns a random offset in [-0.5, 0.5) for each dimension. */
+function ditherOf(seed: number): Float64Array {
+  const random = new SeededRandom(seed);
+  return Float64Array.from({ length: DIMENSIONS_MAX }, () => random.next() - 0.5);
 }
 
 /** Returns the median of each dimension. Unlike the mean, it is not moved by one huge vector. */

@@ -66,8 +66,24 @@ export const VECTOR_MUTANTS: readonly Mutant[] = [
   mutant(
     "V6",
     "estimates are taken for bounds",
-    patch(QUANTIZER, "STANDARD_ERRORS = 3", "STANDARD_ERRORS = 0"),
+    patch(QUANTIZER, "STANDARD_ERRORS = 4", "STANDARD_ERRORS = 0"),
   ),
+  mutant(
+    "V6",
+    "codes are rounded without dither",
+    patch(QUANTIZER, "ditherOf(0xc0de)", "ditherOf(0).fill(0)"),
+  ),
+  mutant(
+    "V6",
+    "queries are rounded without dither",
+    patch(QUANTIZER, "ditherOf(0xf1d0)", "ditherOf(0).fill(0)"),
+  ),
+  mutant(
+    "V6",
+    "a search does not subtract the dither",
+    patch(QUANTIZER, "(sum - this.#ditherProduct)", "sum"),
+  ),
+  mutant("V6", "bounds ignore the query's rounding", patch(QUANTIZER, "STANDARD_ERRORS / 2", "0")),
   mutant(
     "V6",
     "a partition is never asked for more candidates",

@@ -45,6 +45,14 @@ describe.each(DISTANCE_FUNCTIONS)("a search by %s", (distance) => {
     for (let i = 1; i < 20; i += 2) await node.expectExact(nearItem(i));
   });
 
+  it("equals an exact search on vectors whose elements have the same rounding error (V6)", async () => {
+    const node = await VectorNode.with(vectorIndex("near", distance, [], 256));
+    // Zero vectors keep the center at zero. In the others, nearly every element is about 42.3 rounding steps.
+    const counts = () => node.near().map((x, at) => (at === 0 ? 3 : 1 + x / 500));
+    await node.fill(200, (i) => (i % 5 === 0 ? counts() : node.near().fill(0)));
+    await node.expectExact(counts());
+  });
+
   it("works with the largest entries: 4,096 dimensions, and the longest key and filter value", async () => {
     const node = await VectorNode.with(vectorIndex("near", distance, ["color"], 4_096));
     for (let i = 0; i < 24; i++)
