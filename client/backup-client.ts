@@ -1,23 +1,11 @@
-import type { Clock } from "../core/clock.js";
 import type * as backups from "./backup-requests.js";
-import { runOperation, withBillingMode, type Json } from "./request-shape.js";
+import { runOperation, withBillingMode } from "./request-shape.js";
 import type * as requests from "./requests.js";
+import { TableAdminClient } from "./table-admin-client.js";
 import { waitForJob, type WaiterOptions } from "./tables/waiters.js";
 
 /** The methods for backups, point-in-time recovery, exports and imports. `CoveyClient` inherits them. */
-export abstract class BackupClient {
-  readonly #clock: Clock;
-
-  constructor(clock: Clock) {
-    this.#clock = clock;
-  }
-
-  abstract raw(operation: string, input: Json, options?: requests.CallOptions): Promise<Json>;
-  abstract describeTable(
-    input: requests.TableInput,
-    options?: requests.CallOptions,
-  ): Promise<requests.DescribeTableOutput>;
-
+export abstract class BackupClient extends TableAdminClient {
   /**
    * Backs up a table, with every write that was acknowledged before the call. Use `waitUntilBackupAvailable` before
    * restoring it.
@@ -247,7 +235,7 @@ export abstract class BackupClient {
     input: backups.BackupInput,
     options?: WaiterOptions,
   ): Promise<backups.BackupOutput> {
-    return waitForJob(this.#clock, options, {
+    return waitForJob(this.clock, options, {
       subject: `backup ${input.backupArn}`,
       describe: (signal) => this.describeBackup(input, { signal }),
       stateOf: ({ backupDescription }) => ({ status: backupDescription.backupDetails.backupStatus }),
@@ -268,7 +256,7 @@ export abstract class BackupClient {
     { tableName }: requests.TableInput,
     options?: WaiterOptions,
   ): Promise<requests.DescribeTableOutput> {
-    return waitForJob(this.#clock, options, {
+    return waitForJob(this.clock, options, {
       subject: `restored table ${tableName}`,
       describe: (signal) => this.describeTable({ tableName }, { signal }),
       stateOf: ({ table }) => ({ status: table.tableStatus }),
@@ -288,7 +276,7 @@ export abstract class BackupClient {
     input: backups.ExportInput,
     options?: WaiterOptions,
   ): Promise<backups.ExportOutput> {
-    return waitForJob(this.#clock, options, {
+    return waitForJob(this.clock, options, {
       subject: `export ${input.exportArn}`,
       describe: (signal) => this.describeExport(input, { signal }),
       stateOf: ({ exportDescription: job }) => ({ ...job, status: job.exportStatus }),
@@ -309,7 +297,7 @@ export abstract class BackupClient {
     input: backups.ImportInput,
     options?: WaiterOptions,
   ): Promise<backups.ImportOutput> {
-    return waitForJob(this.#clock, options, {
+    return waitForJob(this.clock, options, {
       subject: `import ${input.importArn}`,
       describe: (signal) => this.describeImport(input, { signal }),
       stateOf: ({ importTableDescription: job }) => ({ ...job, status: job.importStatus }),
