@@ -129,7 +129,7 @@ export class CodeTable {
       const scale = this.#memory.pageAt(address).fields.getFloat64((address % PAGE_BYTES) + SCALE, true);
       return {
         key: this.#keyOf(address),
-        floats: new Float32Array(this.#codeOf(address)).map((code) => code * scale),
+        floats: this.#options.quantizer.decode(this.#codeOf(address), scale),
       };
     });
   }

@@ -18,9 +18,9 @@ const CODE_MAX = 127;
 /** With 12 bits, the kernel's sum fits in 32 bits even for DIMENSIONS_MAX. */
 const QUERY_MAX = 2_047;
 const STANDARD_ERRORS = 4;
-/** How much rounding a code may change its product with a unit vector, in steps. */
+/** Safety margin for the rounding error of a stored vector, as a multiple of its scale. */
 const CODE_ERROR = STANDARD_ERRORS / Math.sqrt(12);
-/** The same for a query. Its dither is not subtracted, so its standard deviation can reach half a step. */
+/** Safety margin for the rounding error of the query. It is larger because we don't subtract the query's dither. */
 const QUERY_ERROR = STANDARD_ERRORS / 2;
 
 const CODE_DITHER = ditherOf(0xc0de);
@@ -54,6 +54,11 @@ export class Quantizer {
   /** Quantizes the vector to 8-bit integers in `code`. */
   encode(floats: Float32Array, code: Int8Array): Rounding {
     return this.#round(floats, 1, CODE_MAX, CODE_DITHER, code);
+  }
+
+  /** Reconstructs the centered vector from its code. Each element is accurate to within `scale` / 2. */
+  decode(code: Int8Array, scale: number): Float32Array {
+    return this.#center.map((_, i) => (code[i]! - CODE_DITHER[i]!) * scale);
   }
 
   /** Writes the rounded query to `rounded`. */

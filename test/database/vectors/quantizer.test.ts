@@ -12,7 +12,7 @@ const random = new SeededRandom(SEED);
 const anyElements = () => new Float32Array(DIMENSIONS).map(() => nextBetween(random, -1, 1));
 /** The first element sets the scale, and the others are all equal. */
 const equalElements = () => new Float32Array(DIMENSIONS).fill(random.next()).fill(1, 0, 1);
-/** Like `equalElements`, but the others are below one rounding step, even that of a query. */
+/** The first element is so large that all the others round to 0 or 1, even with a query's 12 bits. */
 const tinyElements = () => equalElements().fill(2_047, 0, 1);
 
 it.each([
@@ -49,4 +49,12 @@ it("a search subtracts the dither, so its estimate of a single element is off by
     return (-element - bounds.of(code[i]! * rounded[i]!, scale, norm)) / scale;
   });
   expect(Math.max(...margins) - Math.min(...margins)).toBeLessThan(1.001);
+});
+
+it("decoding restores every element to within half a step", () => {
+  const quantizer = new Quantizer("EUCLIDEAN", [new Float32Array(DIMENSIONS)]);
+  const [vector, code] = [anyElements(), new Int8Array(DIMENSIONS)];
+  const { scale } = quantizer.encode(vector, code);
+  const errors = quantizer.decode(code, scale).map((element, i) => Math.abs(element - vector[i]!) / scale);
+  expect(Math.max(...errors)).toBeLessThan(0.501);
 });
