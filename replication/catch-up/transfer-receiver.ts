@@ -38,7 +38,7 @@ import { isUrgent, transferStep } from "./urgency.js";
  * ballot.
  */
 const SHORT_MS = 3_000;
-/** The whole store counts as corrupt after this many consecutive snapshots cannot be read back. */
+/** If this many snapshots in a row are unreadable after we install them, we treat the whole store as corrupt. */
 const UNREADABLE_COPIES_MAX = 3;
 
 const NOTHING: Applied = { index: 0, ballot: BALLOT_NONE };
@@ -212,8 +212,9 @@ export class TransferReceiver {
     this.#shortSinceMs = undefined;
     this.#replica.recovery.beginTransfer();
     handoff.transfersBegun++;
-    // Persist the position that a snapshot must reach if this transfer is interrupted. Use the end of our accepted
-    // entries if it is known: the source may fail, and the other peers may be behind this snapshot.
+    // We are about to erase our data. If the transfer is interrupted, the next snapshot must cover everything we had
+    // accepted, so save that position first. This snapshot's position is only a fallback: if the source dies, no
+    // other peer may be that far ahead.
     const needed = encodeApplied(Number.isFinite(accepted.index) ? accepted : applied);
     await store.write([{ family, key: INSTALLING_KEY, value: needed }], { sync: "always" });
     const cleared: Mutation[] = [...STATE_RANGES, { gte: LOG_START, lt: LOG_END }].map(({ gte, lt }) => ({
