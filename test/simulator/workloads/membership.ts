@@ -6,7 +6,7 @@
 import { nextBetween, nextInteger, shuffle, type Random } from "../../../core/random.js";
 import type { TopologyRequest } from "../../../cluster/topology/topology-request.js";
 import { byMachine, machineCountOf } from "../../../ring/machines.js";
-import type { Topology } from "../../../ring/topology.js";
+import { takesPart, type Topology } from "../../../ring/topology.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import { ambushMoves } from "../faults/move-ambushes.js";
 import type { SimulatedNode } from "../node.js";
@@ -210,5 +210,12 @@ function scatter(random: Random, { epoch, members, partitions, replicationFactor
       const wanted = byMachine([...others, ...shuffle(random, staying)]).map(([first]) => first!.nodeId);
       return { partition, replicas: wanted.slice(0, replicationFactor) };
     });
+  // A new plan replaces the old one. Keep the moves that drain a leaving member, or it could never leave.
+  const leaving = members.filter(({ state }) => state === "leaving");
+  for (const [partition, configuration] of partitions.entries()) {
+    const isDraining = leaving.some(({ nodeId }) => takesPart(configuration, nodeId));
+    if (isDraining && configuration.target && !targets.some((move) => move.partition === partition))
+      targets.push({ partition, replicas: [...configuration.target] });
+  }
   return { kind: "commitPlan", basedOn: epoch, targets } as const;
 }
