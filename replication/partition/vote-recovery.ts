@@ -60,6 +60,7 @@ export class VoteRecovery {
   }
 
   heard(from: NodeId, message: Promised): void {
+    this.#endIfRecovered();
     this.#inquiry?.heard(from, message);
   }
 
@@ -68,7 +69,7 @@ export class VoteRecovery {
    */
   maintain(): boolean {
     const { consensus, catchUp, forgotten } = this.#options;
-    if (!forgotten && !consensus.isRecoveringTail) this.#inquiry = undefined;
+    this.#endIfRecovered();
     const inquiry = this.#inquiry;
     const memory = inquiry?.recover();
     if (inquiry === undefined || memory === undefined) return false;
@@ -84,5 +85,14 @@ export class VoteRecovery {
       inquiry.ask();
     }
     return true;
+  }
+
+  /**
+   * A replica may campaign as soon as it has its entries back. The query must end by then, or it would ask everyone who
+   * votes for this replica to take over.
+   */
+  #endIfRecovered(): void {
+    const { consensus, forgotten } = this.#options;
+    if (!forgotten && !consensus.isRecoveringTail) this.#inquiry = undefined;
   }
 }

@@ -57,6 +57,15 @@ export const STORE_MUTANTS: readonly Mutant[] = [
     ),
   ),
   mutant(
+    "R39",
+    "a replica that has recovered asks its own voters to take over",
+    patch(
+      "replication/partition/vote-recovery.ts",
+      "this.#endIfRecovered();\n    this.#inquiry?.heard",
+      "this.#inquiry?.heard",
+    ),
+  ),
+  mutant(
     "R38",
     "all starts of a node have the same boot id",
     patch("core/ids.ts", ".readUInt32BE() & 0x7fffffff", ".length"),

@@ -78,6 +78,23 @@ describe("a replica that lost a committed write because its last journal record 
     expect(await read(n2)).toBe(ACKNOWLEDGED);
   });
 
+  test("does not ask its voters to take over if it campaigns right after it has recovered", async () => {
+    const { cluster, n1, n2, n3, pass, put, start } = await lostOnN3(1);
+    n3.identity.hasDamagedTail = true;
+    await start(n1, n2);
+    await cluster.startNode(n3);
+    const { world, network } = cluster;
+    const replica = n3.driver.replicaOf(0)!;
+    const { consensus } = replica;
+    await put(n1, LATER);
+    await world.run(world.nowMs + 5_000, () => !consensus.isRecoveringTail);
+    const handOvers = network.delivered["takeOver"];
+    replica.receive("n1", { kind: "takeOver", ...consensus.header, ballot: consensus.promised });
+    await pass(300);
+    expect(network.delivered["takeOver"]).toBe(handOvers);
+    expect(consensus.isLeading).toBe(true);
+  });
+
   test("recovers the write although every replica's last record is damaged", async () => {
     const { cluster, n1, n2, n3, pass, read, start } = await lostOnN3(1);
     for (const { identity } of cluster.nodes) identity.hasDamagedTail = true;
