@@ -35,6 +35,7 @@ export function remainingWarnings(topology: Topology): string[] {
 function placementWarnings(topology: Topology): string[] {
   return [
     ...replicaWarnings(topology),
+    ...leavingWarnings(topology),
     ...machineWarnings(topology),
     ...zoneWarnings(topology),
     ...idleWarnings(topology),
@@ -66,6 +67,18 @@ function replicaWarnings(topology: Topology): string[] {
     ...(replicationFactor < wanted ? [`Run "covey set-replication-factor ${wanted}".`] : []),
   ];
   return [`${subject} ${risk} ${remedies.length > 0 ? remedies.join(" ") : moveRemedy(affected)}`];
+}
+
+/** Canceling the removal or replacement of a dead node drops its moves, but cannot bring the node back. */
+function leavingWarnings({ members, partitions }: Topology): string[] {
+  return members.flatMap(({ nodeId, name, state }) => {
+    if (state !== "leaving") return [];
+    const count = partitions.filter(({ replicas, target }) => (target ?? replicas).includes(nodeId)).length;
+    if (count === 0) return [];
+    return [
+      `${name} is leaving, but no move is planned for ${count} of its replicas. Run "covey rebalance".`,
+    ];
+  });
 }
 
 /** Replicas can share a machine only after nodes have reported that they moved to it, and until the partitions follow. */

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { TopologyRequest } from "../../../cluster/topology/topology-request.js";
 import { memberOf } from "../../../ring/topology.js";
 import { startCluster } from "../../simulator/cluster.js";
 
@@ -22,6 +23,30 @@ test("a node can cancel a decommission that it has not heard of yet", async () =
   expect(await world.within(30_000, canceled)).toMatchObject({ kind: "changed" });
   await world.run(world.nowMs + 30_000);
   expect(memberOf(cluster.newest, "n4")?.state).toBe("active");
+});
+
+test("canceling the removal of a dead node causes a warning until a rebalance has replaced its replicas", async () => {
+  const cluster = await startCluster({ nodeCount: 4, partitionCount: 8 });
+  const { world, nodes } = cluster;
+  const { admin } = nodes[0]!.services;
+  const commit = (request: TopologyRequest) =>
+    world.within(30_000, admin.commit(request, { basedOn: cluster.newest.epoch }));
+  nodes[3]!.crash({ powerCut: false });
+  await world.run(world.nowMs + 30_000);
+  expect(await commit({ change: "removeDead", node: "n4" })).toMatchObject({ kind: "changed" });
+  expect(admin.view().warnings).toEqual([]);
+
+  await world.within(30_000, admin.cancel());
+  await world.run(world.nowMs + 30_000);
+  expect(memberOf(cluster.newest, "n4")?.state).toBe("leaving");
+  expect(admin.view().warnings).toEqual([
+    'n4 is leaving, but no move is planned for 6 of its replicas. Run "covey rebalance".',
+  ]);
+
+  await commit({ change: "rebalance" });
+  await world.run(world.nowMs + 60_000);
+  expect(memberOf(cluster.newest, "n4")).toBeUndefined();
+  expect(admin.view().warnings).toEqual([]);
 });
 
 test("restarting a node in another zone causes a warning until the change is committed; its plan lists the warnings that will remain", async () => {
