@@ -1,6 +1,8 @@
 /** Goal: a bound almost never exceeds the true distance, even if the data makes rounding errors add up (V6). */
 import { expect, it } from "vitest";
 import { nextBetween, SeededRandom } from "../../../core/random.js";
+import { CodeMemory, PAGE_BYTES } from "../../../database/vectors/code-memory.js";
+import { CodeTable } from "../../../database/vectors/code-table.js";
 import { dot } from "../../../database/vectors/distance.js";
 import { Quantizer } from "../../../database/vectors/quantizer.js";
 import { SEED } from "../../harness/mode.js";
@@ -51,10 +53,17 @@ it("a search subtracts the dither, so its estimate of a single element is off by
   expect(Math.max(...margins) - Math.min(...margins)).toBeLessThan(1.001);
 });
 
-it("decoding restores every element to within half a step", () => {
+it("a sample of the codes restores every element to within half a step", () => {
   const quantizer = new Quantizer("EUCLIDEAN", [new Float32Array(DIMENSIONS)]);
-  const [vector, code] = [anyElements(), new Int8Array(DIMENSIONS)];
-  const { scale } = quantizer.encode(vector, code);
-  const errors = quantizer.decode(code, scale).map((element, i) => Math.abs(element - vector[i]!) / scale);
+  const floats = anyElements();
+  const { scale } = quantizer.encode(floats, new Int8Array(DIMENSIONS));
+  const codes = new CodeTable({
+    memory: new CodeMemory(2 * PAGE_BYTES),
+    dimensions: DIMENSIONS,
+    quantizer,
+    hashOf: () => 0,
+  });
+  codes.set({ key: Uint8Array.of(1), floats, filterValues: new Uint8Array(), rowBytes: 0 });
+  const errors = codes.sample(1)[0]!.floats.map((element, i) => Math.abs(element - floats[i]!) / scale);
   expect(Math.max(...errors)).toBeLessThan(0.501);
 });

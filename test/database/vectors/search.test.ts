@@ -47,8 +47,8 @@ describe.each(DISTANCE_FUNCTIONS)("a search by %s", (distance) => {
 
   it("equals an exact search on vectors whose elements have the same rounding error (V6)", async () => {
     const node = await VectorNode.with(vectorIndex("near", distance, [], 256));
-    // Most vectors are zero, so the center is too. In the rest, 3 is encoded as 127, so 1 becomes 42.3.
-    // Without dither, all those elements would round down to 42.
+    // Most vectors are zero, so the center is too. In the rest, the largest element is 3. It is scaled to 127, so 1
+    // becomes 42.3. Without dither, all those elements would round down to 42.
     const counts = () => node.near().map((x, at) => (at === 0 ? 3 : 1 + x / 500));
     await node.fill(200, (i) => (i % 5 === 0 ? counts() : node.near().fill(0)));
     await node.expectExact(counts());
