@@ -102,10 +102,11 @@ function join(topology: Topology, description: MemberDescription, replaces?: Nod
       return refused("alreadyMember", `${nodeId} or its store ${storeId} is already a member`);
     }
     if (member.name === name && !replaced.includes(member.nodeId)) {
-      return refused(
-        "nameTaken",
-        `${member.nodeId} already has the name ${name}: replace it, or choose another name`,
-      );
+      const remedy =
+        member.state === "leaving"
+          ? 'wait until it has left, or run "covey rebalance" if its moves were canceled'
+          : "replace it, or choose another name";
+      return refused("nameTaken", `${member.nodeId} already has the name ${name}: ${remedy}`);
     }
   }
   if (topology.members.length >= TOPOLOGY_LIMITS.members) {

@@ -95,7 +95,8 @@ export function unsupportedBuild(
 
 /** Returns the end of a refusal, which tells the operator what to do if the node may have started without its volume. */
 export function adviceFor(topology: Topology, newcomer: MemberDescription): string {
-  if (!topology.members.some(({ name, machine }) => name === newcomer.name && machine === newcomer.machine))
+  const unfenced = topology.members.filter(({ storeId }) => !topology.fenced.includes(storeId));
+  if (!unfenced.some(({ name, machine }) => name === newcomer.name && machine === newcomer.machine))
     return "";
   return `. This node's data directory is empty, but the cluster already has a ${newcomer.name}. If its volume is not mounted, stop this node and start it with that volume. If the disk is gone for good, see "Replace a node" in docs/operations.md`;
 }

@@ -25,7 +25,7 @@ test("a node can cancel a decommission that it has not heard of yet", async () =
   expect(memberOf(cluster.newest, "n4")?.state).toBe("active");
 });
 
-test("canceling the removal of a dead node causes a warning until a rebalance has replaced its replicas", async () => {
+test("after the removal of a dead node is canceled, the cluster and a new node with its name both ask for a rebalance", async () => {
   const cluster = await startCluster({ nodeCount: 4, partitionCount: 8 });
   const { world, nodes } = cluster;
   const { admin } = nodes[0]!.services;
@@ -42,10 +42,16 @@ test("canceling the removal of a dead node causes a warning until a rebalance ha
   expect(admin.view().warnings).toEqual([
     'n4 is leaving, but no move is planned for 6 of its replicas. Run "covey rebalance".',
   ]);
+  const successor = nodes[3]!;
+  successor.wipe();
+  void successor.start();
+  await world.run(world.nowMs + 10_000);
+  expect(cluster.describe()).toMatch(/n4\.2 waits for: .* "covey rebalance" if its moves were canceled$/m);
 
   await commit({ change: "rebalance" });
   await world.run(world.nowMs + 60_000);
   expect(memberOf(cluster.newest, "n4")).toBeUndefined();
+  expect(cluster.isMember(successor)).toBe(true);
   expect(admin.view().warnings).toEqual([]);
 });
 
