@@ -4,9 +4,10 @@
  * be placed correctly. The other workloads check that no data is lost.
  */
 import { nextBetween, nextInteger, shuffle, type Random } from "../../../core/random.js";
+import { currentWarnings } from "../../../cluster/changes/topology-warnings.js";
 import type { TopologyRequest } from "../../../cluster/topology/topology-request.js";
 import { byMachine, machineCountOf } from "../../../ring/machines.js";
-import { takesPart, type Topology } from "../../../ring/topology.js";
+import type { Topology } from "../../../ring/topology.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import { ambushMoves } from "../faults/move-ambushes.js";
 import type { SimulatedNode } from "../node.js";
@@ -78,13 +79,16 @@ class Membership implements Workload {
       if (!nemesis.isHealed && random.next() < 0.3) await this.#changeSettings(random);
       if (!nemesis.isHealed) await this.#changeMembers(random);
     });
-    // Canceled moves do not resume without a new plan.
+    // Canceled moves do not resume without a new plan. Until then, a leaving member blocks a new node with its name.
+    const isStuckLeaving = (): boolean =>
+      currentWarnings(cluster.newest).some((warning) => warning.includes("is leaving"));
     const isJoined = (): boolean => cluster.present.every((node) => node.isUp && cluster.isMember(node));
-    await cluster.until("all nodes have joined", isJoined);
+    await cluster.until("all nodes have joined", () => isJoined() || isStuckLeaving());
     await this.#run.retry("a rebalance is committed", async () => {
       for (const node of this.#lost.filter((nodeId) => this.#isUnreplaced(nodeId)))
         await this.#commit(world.random, { change: "removeDead", node });
-      return (await this.#commit(world.random, { change: "rebalance" })) && !this.#isMemberLost;
+      const haveJoined = isJoined();
+      return (await this.#commit(world.random, { change: "rebalance" })) && haveJoined && !this.#isMemberLost;
     });
   }
 
@@ -210,12 +214,5 @@ function scatter(random: Random, { epoch, members, partitions, replicationFactor
       const wanted = byMachine([...others, ...shuffle(random, staying)]).map(([first]) => first!.nodeId);
       return { partition, replicas: wanted.slice(0, replicationFactor) };
     });
-  // A new plan replaces the old one. Keep the moves that drain a leaving member, or it could never leave.
-  const leaving = members.filter(({ state }) => state === "leaving");
-  for (const [partition, configuration] of partitions.entries()) {
-    const isDraining = leaving.some(({ nodeId }) => takesPart(configuration, nodeId));
-    if (isDraining && configuration.target && !targets.some((move) => move.partition === partition))
-      targets.push({ partition, replicas: [...configuration.target] });
-  }
   return { kind: "commitPlan", basedOn: epoch, targets } as const;
 }
