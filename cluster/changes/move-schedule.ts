@@ -8,7 +8,7 @@
  */
 import type { Epoch, NodeId, PartitionId } from "../../core/ids.js";
 import { parentOf } from "../../core/partition-map.js";
-import { configurationOf, isQuorum, sourceFor } from "../../ring/configuration.js";
+import { configurationOf, isQuorum, majorityOf, sourceFor } from "../../ring/configuration.js";
 import type { MembershipChange } from "./membership-change.js";
 import { sameSet, type PartitionChange } from "./partition-change.js";
 import {
@@ -155,7 +155,10 @@ function blockedParents(
 export const WAITING_FOR_COPY = "waiting for the copy to";
 
 /** Returns the next step of a move in progress, or the reason it is waiting. */
-function stepUnderWay(move: Move, { persisted, matched, opened }: MoveObservation): PartitionChange | string {
+function stepUnderWay(
+  move: Move,
+  { persisted, matched, opened, reachable }: MoveObservation,
+): PartitionChange | string {
   const { partition, configuration } = move;
   const { epoch, next = [], target, phase } = configuration;
   if (target === undefined || !sameNodes(target, next)) return { kind: "cancelMove", partition, epoch };
@@ -163,6 +166,10 @@ function stepUnderWay(move: Move, { persisted, matched, opened }: MoveObservatio
   if (phase === "learners") {
     const behind = addedNodes(configuration).filter((nodeId) => matched.get(partition)?.has(nodeId) !== true);
     if (behind.length > 0) return `${WAITING_FOR_COPY} ${behind.join(", ")}`;
+    // Nodes may have failed during the copy, and from here on every write needs a majority of the new replicas too.
+    const absent = next.filter((nodeId) => !reachable.has(nodeId));
+    if (next.length - absent.length < majorityOf(next.length))
+      return `waiting for ${absent.join(", ")} to come back`;
     return { kind: "enterJoint", partition, epoch };
   }
   if ((opened.get(partition) ?? 0) < epoch) return `waiting for a leader in epoch ${epoch}`;

@@ -7,13 +7,13 @@
  * Voters are on different machines (S17). A vote that moves within a machine is added before the old one is removed, so
  * that machine has two votes between the two changes. The other order would make the group depend on both other machines.
  * A voter that is lost for good is removed first. Otherwise it would count toward the quorum size, and losing its
- * successor too would cost the group its majority.
+ * successor too would cost the group its majority. No other voter is removed unless a majority of the rest is reachable.
  *
  * Source: Ongaro, "Consensus: Bridging Theory and Practice", section 4.1, and the author's 2015 post to raft-dev, "bug
  * in single-server membership changes".
  */
 import type { Epoch, NodeId } from "../../core/ids.js";
-import { isQuorum, systemConfigurationOf } from "../../ring/configuration.js";
+import { isQuorum, majorityOf, systemConfigurationOf } from "../../ring/configuration.js";
 import { byMachine } from "../../ring/machines.js";
 import type { MembershipChange } from "./membership-change.js";
 import {
@@ -66,15 +66,15 @@ export function nextVoterChange(
     if (candidate && lost && voters.length > 0) return { kind: "removeVoter", nodeId: lost.nodeId };
     return candidate && { kind: "addVoter", nodeId: candidate.nodeId };
   }
-  const leaving = topology.voters.find((nodeId) => !staying.some((member) => member.nodeId === nodeId));
-  if (leaving !== undefined) return { kind: "removeVoter", nodeId: leaving };
+  const leaving = topology.voters.filter((nodeId) => !staying.some((member) => member.nodeId === nodeId));
+  if (leaving.length > 0) return removeOneOf(leaving, topology, reachable);
   const inZone = (zone: string): number => voters.filter((voter) => voter.zone === zone).length;
   const sharing = byMachine(voters)
     .find(({ length }) => length > 1)
     ?.at(-1);
   const surplus =
     sharing ?? voters.reduce((worst, voter) => (inZone(voter.zone) >= inZone(worst.zone) ? voter : worst));
-  if (voters.length > wanted) return { kind: "removeVoter", nodeId: surplus.nodeId };
+  if (voters.length > wanted) return removeOneOf([surplus.nodeId], topology, reachable);
   // Spread the voters over the machines and zones: add one where there are fewest, and the next change removes the surplus.
   // A full group has to do it the other way around.
   const isUneven =
@@ -84,4 +84,18 @@ export function nextVoterChange(
   return hasRoom
     ? { kind: "addVoter", nodeId: candidate.nodeId }
     : { kind: "removeVoter", nodeId: surplus.nodeId };
+}
+
+/** Removes the first of `unwanted` that the group does not need for a majority. Returns undefined if it needs them all. */
+function removeOneOf(
+  unwanted: readonly NodeId[],
+  { voters, members, fenced }: Topology,
+  reachable: ReadonlySet<NodeId>,
+): MembershipChange | undefined {
+  const available = members.filter(
+    ({ nodeId, storeId }) => voters.includes(nodeId) && reachable.has(nodeId) && !fenced.includes(storeId),
+  );
+  const needed = majorityOf(voters.length - 1);
+  const nodeId = unwanted.find((id) => available.filter((voter) => voter.nodeId !== id).length >= needed);
+  return nodeId === undefined ? undefined : { kind: "removeVoter", nodeId };
 }

@@ -4,11 +4,15 @@
  *
  * It is not enough that the other replicas are reachable: they may be behind, or have no vote. So each partition must
  * commit an entry while the member is dead. A majority without it then has that entry, and all earlier ones (R4).
+ *
+ * The system group is checked too. Without a majority, the fence would wait in the leader's log. It would then commit
+ * when the store came back, and shut out the very voter that the group needs.
  */
 import { CoveyError } from "../../core/errors.js";
 import { forEachBounded } from "../../core/async/for-each-bounded.js";
-import type { NodeId, PartitionId } from "../../core/ids.js";
-import { configurationOf, isQuorum, votersOf } from "../../ring/configuration.js";
+import { SYSTEM_PARTITION, type NodeId, type PartitionId } from "../../core/ids.js";
+import type { SystemGroup } from "../../replication/system-group/system-group.js";
+import { configurationOf, isQuorum, systemConfigurationOf, votersOf } from "../../ring/configuration.js";
 import type { Topology, TopologyMember } from "../../ring/topology.js";
 import { refused, type Refused } from "../changes/refusal.js";
 
@@ -22,13 +26,14 @@ export interface FenceCheckOptions {
   readonly dial: (nodes: readonly NodeId[]) => Promise<void>;
   /** Commits a log entry that changes nothing. Rejects with CoveyError. */
   readonly commitBarrier: (partition: PartitionId) => Promise<unknown>;
+  readonly systemGroup: Pick<SystemGroup, "refresh">;
 }
 
-/** Resolves to a refusal if `after` fences a store that a partition may need. An unsafe recovery may do that (R33). */
+/** Resolves to a refusal if `after` fences a store that may still be needed. An unsafe recovery may do that (R33). */
 export async function checkFences(
   before: Topology,
   after: Topology,
-  { isReachable, isDead, dial, commitBarrier }: FenceCheckOptions,
+  { isReachable, isDead, dial, commitBarrier, systemGroup }: FenceCheckOptions,
 ): Promise<Refused | undefined> {
   if (after.lineage?.id !== before.lineage?.id) return undefined;
   const stores = after.fenced.slice(before.fenced.length);
@@ -36,6 +41,7 @@ export async function checkFences(
   const isFenced = (nodeId: NodeId): boolean => members.some((member) => member.nodeId === nodeId);
   const affected = before.partitions
     .map((one, partition) => ({ partition, configuration: configurationOf(one) }))
+    .concat({ partition: SYSTEM_PARTITION, configuration: systemConfigurationOf(before) })
     .filter(({ configuration }) => votersOf(configuration).some(isFenced));
   if (affected.length === 0) return undefined;
   const stillNeeded = (why: string): Refused =>
@@ -49,15 +55,19 @@ export async function checkFences(
       ({ nodeId }) => voters.has(nodeId) && !isFenced(nodeId) && !remains(nodeId),
     );
     const cause = away.length === 0 ? "" : `, unless ${namesOf(away)} comes back`;
-    const subject = lacking.length === 1 ? "1 partition has" : `${lacking.length} partitions have`;
+    const count = lacking.filter(({ partition }) => partition !== SYSTEM_PARTITION).length;
+    if (count === 0) return stillNeeded(`the system group has no majority without it${cause}`);
+    const subject = count === 1 ? "1 partition has" : `${count} partitions have`;
     return stillNeeded(`${subject} no majority without it${cause}`);
   }
   try {
-    await forEachBounded(affected, COMMIT_CONCURRENCY, ({ partition }) => commitBarrier(partition));
+    await forEachBounded(affected, COMMIT_CONCURRENCY, ({ partition }) =>
+      partition === SYSTEM_PARTITION ? systemGroup.refresh() : commitBarrier(partition),
+    );
   } catch (error) {
     if (!(error instanceof CoveyError)) throw error;
     return stillNeeded(
-      "the other replicas of a partition are still catching up, or have no vote (their /readyz says what they wait for)",
+      "the other replicas are still catching up, or have no vote (their /readyz says what they wait for)",
     );
   }
   // A member that has come back may have been part of these majorities.

@@ -180,6 +180,24 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     "a store is fenced while a partition needs it",
     patch("cluster/topology/fence-check.ts", "affected.length === 0", "true"),
   ),
+  byTopology(
+    "R29",
+    "a voter is removed although the rest have no majority",
+    patch("cluster/changes/voters.ts", "majorityOf(voters.length - 1)", "0"),
+  ),
+  byTopology(
+    "R30",
+    "a move goes on although the new replicas have no majority",
+    patch(SCHEDULE, "majorityOf(next.length)", "0"),
+  ),
+  byTopology(
+    "R41",
+    "a store is fenced although the system group would have no majority",
+    patch(
+      "cluster/topology/fence-check.ts",
+      ".concat({ partition: SYSTEM_PARTITION, configuration: systemConfigurationOf(before) })",
+    ),
+  ),
   caughtBy("topology")(
     "R29",
     "the number of voters ignores the replication factor",

@@ -106,6 +106,21 @@ test("a dead node cannot be removed while another replica of its partition has l
   await expectItems();
 });
 
+test("lowering the replication factor while two of five voters are down keeps the system group available (R29)", async () => {
+  await start(5, 5);
+  const down = cluster.nodes.slice(0, 2);
+  for (const node of down) node.crash({ powerCut: false });
+  await pass(20_000);
+  const { services, topology } = cluster.nodesUp[0]!;
+  const request = { change: "setReplicationFactor", replicationFactor: 3 } as const;
+  await within(services.admin.commit(request, { basedOn: topology.epoch }));
+  await pass(20_000);
+  await within(cluster.createTable(tableRequest("Later", "pk:S")));
+  for (const node of down) void node.start();
+  await pass(30_000);
+  expect(cluster.newest.voters).toHaveLength(3);
+});
+
 describe("a clock that is wrong for some minutes", () => {
   const WRONG_MS = 40 * 86_400_000;
 

@@ -206,6 +206,19 @@ describe("a committed rebalancing plan", () => {
     expect(mayDropData(0, "b", cluster.topology, cluster)).toBe(false);
   });
 
+  test("waits after the copy if the new replicas have lost their majority meanwhile", () => {
+    const cluster = new Cluster(topologyOf([..."abc"], { partitionCount: 1 }));
+    cluster.reachable.add("d");
+    cluster.plan({ kind: "join", member: describeMember("d") }, { kind: "decommission", nodeId: "a" });
+    cluster.change(...cluster.schedule().changes);
+    cluster.settle();
+    for (const nodeId of "bd") cluster.reachable.delete(nodeId);
+    expect(cluster.schedule().changes).toEqual([]);
+    expect(cluster.schedule().waiting[0]?.reason).toMatch(/^waiting for [bd], [bd] to come back$/);
+    cluster.reachable.add("d");
+    expect(cluster.schedule().changes).toMatchObject([{ kind: "enterJoint" }]);
+  });
+
   test("can be canceled at every step", () => {
     for (const steps of [0, 1, 2]) {
       const cluster = new Cluster(topologyOf(["a", "b", "c"]));

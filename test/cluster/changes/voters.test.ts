@@ -55,6 +55,19 @@ test("metadata voters are spread over new zones, but not while a voter is unreac
   expect(nextVoterChange(zoned, observe(zoned, { reachable: new Set("bcde") }))).toBeUndefined();
 });
 
+test("a leaving voter keeps its vote while the group needs it for a majority", () => {
+  const leaving = changed(
+    topologyOf([..."abc"]),
+    { kind: "setReplicationFactor", replicationFactor: 1 },
+    { kind: "decommission", nodeId: "a" },
+  );
+  expect(nextVoterChange(leaving, observe(leaving, { reachable: new Set("ab") }))).toBeUndefined();
+  expect(follow(changed(leaving, { kind: "removeDead", nodeId: "c" }))).toEqual([
+    "removeVoter c",
+    "removeVoter a",
+  ]);
+});
+
 test("the metadata voters of a healthy cluster do not change", () => {
   expect(follow(topologyOf(["a", "b", "c", "d", "e"]))).toEqual([]);
 });

@@ -1,0 +1,28 @@
+/** The checks for the system group. Those for partitions run on whole nodes, in test/simulator/mistakes.test.ts. */
+import { expect, test } from "vitest";
+import { checkFences, type FenceCheckOptions } from "../../../cluster/topology/fence-check.js";
+import { CoveyError } from "../../../core/errors.js";
+import { changed, topologyOf } from "../../ring/topologies.js";
+
+/** Checks the removal of the dead node a, which no partition needs. */
+function removeA(voters: string, more: Partial<FenceCheckOptions> = {}) {
+  const before = { ...topologyOf([..."abc"]), voters: [...voters] };
+  return checkFences(before, changed(before, { kind: "removeDead", nodeId: "a" }), {
+    isReachable: (nodeId) => nodeId !== "a",
+    isDead: ({ nodeId }) => nodeId === "a",
+    dial: async () => {},
+    commitBarrier: async () => {},
+    systemGroup: { refresh: async () => {} },
+    ...more,
+  });
+}
+
+test("a voter's store is fenced only if the system group has a majority without it (R41)", async () => {
+  expect(await removeA("abc")).toBeUndefined();
+  expect((await removeA("ab"))?.reason).toMatch(/the system group has no majority without it$/);
+});
+
+test("a voter's store is not fenced if the other voters are reachable but cannot serve a read (R41)", async () => {
+  const refresh = () => Promise.reject(new CoveyError("ServiceUnavailable", "no leader"));
+  expect(await removeA("abc", { systemGroup: { refresh } })).toMatchObject({ code: "stillNeeded" });
+});
