@@ -45,6 +45,8 @@ export interface MoveObservation {
   /** For each node, the children that it has no copy of, but can still fork from their parent. */
   readonly forkable: ReadonlyMap<NodeId, readonly PartitionId[]>;
   readonly reachable: ReadonlySet<NodeId>;
+  /** Whether the system group has persisted its last voter change. Until then, it may need a former voter after a restart. */
+  readonly votersSettled: boolean;
 }
 
 export interface Transfer {
@@ -99,7 +101,7 @@ export function scheduleMoves(
     else changes.push(step);
   }
   return {
-    changes: [...changes, ...membershipSteps(topology)],
+    changes: [...changes, ...membershipSteps(topology, observation)],
     transfers,
     waiting,
   };
@@ -226,7 +228,7 @@ function transfersOf(
 }
 
 /** Activates joining members that have all their partitions, and drops leaving members that have none left. */
-function membershipSteps(topology: Topology): MembershipChange[] {
+function membershipSteps(topology: Topology, { votersSettled }: MoveObservation): MembershipChange[] {
   const holding = new Set<NodeId>();
   const awaiting = new Set<NodeId>();
   for (const { replicas, next = [], target = [] } of topology.partitions) {
@@ -237,7 +239,7 @@ function membershipSteps(topology: Topology): MembershipChange[] {
     if (awaiting.has(nodeId)) return [];
     if (state === "joining" && holding.has(nodeId)) return [{ kind: "activate", nodeId }];
     const idle = !holding.has(nodeId) && !topology.voters.includes(nodeId);
-    return state === "leaving" && idle ? [{ kind: "drop", nodeId }] : [];
+    return state === "leaving" && idle && votersSettled ? [{ kind: "drop", nodeId }] : [];
   });
 }
 

@@ -37,12 +37,7 @@ export function nextVoterChange(
   topology: Topology,
   { persisted, reachable, opened }: VoterObservation,
 ): MembershipChange | undefined {
-  const { votersEpoch } = topology;
-  const settled = isQuorum(
-    systemConfigurationOf(topology),
-    (nodeId) => (persisted.get(nodeId) ?? 0) >= votersEpoch,
-  );
-  if (!opened || !settled) return undefined;
+  if (!opened || !areVotersSettled(topology, (nodeId) => persisted.get(nodeId))) return undefined;
 
   const staying = stayingMembers(topology);
   const isVoter = (nodeId: NodeId): boolean => topology.voters.includes(nodeId);
@@ -86,16 +81,26 @@ export function nextVoterChange(
     : { kind: "removeVoter", nodeId: surplus.nodeId };
 }
 
-/** Removes the first of `unwanted` that the group does not need for a majority. Returns undefined if it needs them all. */
+/** Whether a majority of the voters has persisted the last voter change. */
+export function areVotersSettled(
+  topology: Topology,
+  persistedBy: (nodeId: NodeId) => Epoch | undefined,
+): boolean {
+  return isQuorum(
+    systemConfigurationOf(topology),
+    (nodeId) => (persistedBy(nodeId) ?? 0) >= topology.votersEpoch,
+  );
+}
+
+/** Removes one of `unwanted`, preferably one that cannot vote. Returns undefined if that would leave no majority. */
 function removeOneOf(
   unwanted: readonly NodeId[],
   { voters, members, fenced }: Topology,
   reachable: ReadonlySet<NodeId>,
 ): MembershipChange | undefined {
-  const available = members.filter(
-    ({ nodeId, storeId }) => voters.includes(nodeId) && reachable.has(nodeId) && !fenced.includes(storeId),
-  );
-  const needed = majorityOf(voters.length - 1);
-  const nodeId = unwanted.find((id) => available.filter((voter) => voter.nodeId !== id).length >= needed);
-  return nodeId === undefined ? undefined : { kind: "removeVoter", nodeId };
+  const canVote = (id: NodeId): boolean =>
+    reachable.has(id) && members.some(({ nodeId, storeId }) => nodeId === id && !fenced.includes(storeId));
+  const nodeId = unwanted.find((id) => !canVote(id)) ?? unwanted[0]!;
+  const remaining = voters.filter((id) => id !== nodeId && canVote(id));
+  return remaining.length >= majorityOf(voters.length - 1) ? { kind: "removeVoter", nodeId } : undefined;
 }

@@ -55,24 +55,30 @@ export async function checkFences(
       ({ nodeId }) => voters.has(nodeId) && !isFenced(nodeId) && !remains(nodeId),
     );
     const cause = away.length === 0 ? "" : `, unless ${namesOf(away)} comes back`;
-    const count = lacking.filter(({ partition }) => partition !== SYSTEM_PARTITION).length;
+    const count = dataPartitions(lacking).length;
     if (count === 0) return stillNeeded(`the system group has no majority without it${cause}`);
     const subject = count === 1 ? "1 partition has" : `${count} partitions have`;
     return stillNeeded(`${subject} no majority without it${cause}`);
   }
   try {
-    await forEachBounded(affected, COMMIT_CONCURRENCY, ({ partition }) =>
-      partition === SYSTEM_PARTITION ? systemGroup.refresh() : commitBarrier(partition),
+    await forEachBounded(dataPartitions(affected), COMMIT_CONCURRENCY, (partition) =>
+      commitBarrier(partition),
     );
+    // A member that has come back may have been part of these majorities.
+    await dial(members.map(({ nodeId }) => nodeId));
+    // Check this last, right before the fence is written.
+    await systemGroup.refresh();
   } catch (error) {
     if (!(error instanceof CoveyError)) throw error;
     return stillNeeded(
       "the other replicas are still catching up, or have no vote (their /readyz says what they wait for)",
     );
   }
-  // A member that has come back may have been part of these majorities.
-  await dial(members.map(({ nodeId }) => nodeId));
   return members.every(isDead) ? undefined : refused("wrongState", `${namesOf(members)} is alive again`);
+}
+
+function dataPartitions(groups: readonly { partition: PartitionId }[]): PartitionId[] {
+  return groups.map(({ partition }) => partition).filter((partition) => partition !== SYSTEM_PARTITION);
 }
 
 function namesOf(members: readonly TopologyMember[]): string {

@@ -17,7 +17,7 @@ import {
 } from "../changes/move-schedule.js";
 import { applyChanges, type TopologyChange } from "../changes/topology-change.js";
 import { memberOf, type Topology } from "../../ring/topology.js";
-import { nextVoterChange } from "../changes/voters.js";
+import { areVotersSettled, nextVoterChange } from "../changes/voters.js";
 import type { TopologyReport } from "./topology-report.js";
 import type { TopologyWriter } from "./topology-writer.js";
 
@@ -218,7 +218,8 @@ export class Moves {
     }
     const reachable = topology.members.map(({ nodeId }) => nodeId).filter((id) => this.#isReachable(id));
     const forkable = new Map([...this.#reports].map(([nodeId, report]) => [nodeId, report.forkable ?? []]));
-    return { persisted, matched, opened, forkable, reachable: new Set(reachable) };
+    const votersSettled = areVotersSettled(topology, (nodeId) => this.#reports.get(nodeId)?.votersEpoch);
+    return { persisted, matched, opened, forkable, votersSettled, reachable: new Set(reachable) };
   }
 
   #isReachable(nodeId: NodeId): boolean {

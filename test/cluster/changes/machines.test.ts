@@ -37,6 +37,7 @@ function stepsFrom(topology: Topology): Topology[] {
       ),
       matched: each(partitions, all),
       opened: each(partitions, Infinity),
+      votersSettled: true,
       forkable: new Map(),
       reachable: all,
     },

@@ -24,6 +24,7 @@ class Cluster {
   readonly opened = new Map<number, number>();
   readonly forkable = new Map<string, number[]>();
   readonly reachable = new Set<string>();
+  votersSettled = true;
   /** Each partition's configuration history. */
   readonly history: Configuration[][];
 
@@ -217,6 +218,15 @@ describe("a committed rebalancing plan", () => {
     expect(cluster.schedule().waiting[0]?.reason).toMatch(/^waiting for [bd], [bd] to come back$/);
     cluster.reachable.add("d");
     expect(cluster.schedule().changes).toMatchObject([{ kind: "enterJoint" }]);
+  });
+
+  test("keeps an empty leaving member until the last voter change is on disk", () => {
+    const cluster = new Cluster(topologyOf([..."abcd"]));
+    cluster.votersSettled = false;
+    cluster.plan({ kind: "decommission", nodeId: "d" });
+    cluster.run();
+    cluster.votersSettled = true;
+    expect(cluster.schedule().changes).toEqual([{ kind: "drop", nodeId: "d" }]);
   });
 
   test("can be canceled at every step", () => {

@@ -68,6 +68,15 @@ test("a leaving voter keeps its vote while the group needs it for a majority", (
   ]);
 });
 
+test("a dead voter is removed before a live one that is leaving", () => {
+  const shrinking = changed(
+    { ...topologyOf([..."abcde"]), voters: [..."abcde"] },
+    { kind: "decommission", nodeId: "a" },
+    { kind: "removeDead", nodeId: "e" },
+  );
+  expect(follow(shrinking)).toEqual(["removeVoter e", "removeVoter a"]);
+});
+
 test("the metadata voters of a healthy cluster do not change", () => {
   expect(follow(topologyOf(["a", "b", "c", "d", "e"]))).toEqual([]);
 });

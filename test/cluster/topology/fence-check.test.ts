@@ -22,7 +22,8 @@ test("a voter's store is fenced only if the system group has a majority without 
   expect((await removeA("ab"))?.reason).toMatch(/the system group has no majority without it$/);
 });
 
-test("a voter's store is not fenced if the other voters are reachable but cannot serve a read (R41)", async () => {
+test("no store is fenced if the voters are reachable but cannot serve a read (R41)", async () => {
   const refresh = () => Promise.reject(new CoveyError("ServiceUnavailable", "no leader"));
-  expect(await removeA("abc", { systemGroup: { refresh } })).toMatchObject({ code: "stillNeeded" });
+  for (const voters of ["abc", "bc"])
+    expect(await removeA(voters, { systemGroup: { refresh } })).toMatchObject({ code: "stillNeeded" });
 });
