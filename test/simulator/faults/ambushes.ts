@@ -145,7 +145,8 @@ export class Ambushes {
         end();
         this.#strike(node, true);
         bringBack();
-        const witness = nodes.find(({ name }) => name === to)!;
+        // The receiver may have joined after the ambush was set up.
+        const witness = this.#cluster.nodes.find(({ name }) => name === to)!;
         this.#hide(witness, absent, present);
       }),
     );
