@@ -45,7 +45,10 @@ export interface MoveObservation {
   /** For each node, the children that it has no copy of, but can still fork from their parent. */
   readonly forkable: ReadonlyMap<NodeId, readonly PartitionId[]>;
   readonly reachable: ReadonlySet<NodeId>;
-  /** Whether the system group has persisted its last voter change. Until then, it may need a former voter after a restart. */
+  /**
+   * Whether a majority of the system group has persisted the last voter change. If not, a restart could bring back the
+   * old voter set, so a removed voter must keep running.
+   */
   readonly votersSettled: boolean;
 }
 

@@ -69,7 +69,7 @@ function replicaWarnings(topology: Topology): string[] {
   return [`${subject} ${risk} ${remedies.length > 0 ? remedies.join(" ") : moveRemedy(affected)}`];
 }
 
-/** Canceling the removal or replacement of a dead node drops its moves, but cannot bring the node back. */
+/** Warns about replicas that are stuck on a leaving member, as happens when a dead node's removal is canceled. */
 function leavingWarnings({ members, partitions }: Topology): string[] {
   return members.flatMap(({ nodeId, name, state }) => {
     if (state !== "leaving") return [];

@@ -29,7 +29,7 @@ export interface FenceCheckOptions {
   readonly systemGroup: Pick<SystemGroup, "refresh">;
 }
 
-/** Resolves to a refusal if `after` fences a store that may still be needed. An unsafe recovery may do that (R33). */
+/** Resolves to a refusal if `after` fences a store that may still be needed. Unsafe recoveries are exempt (R33). */
 export async function checkFences(
   before: Topology,
   after: Topology,
@@ -64,9 +64,9 @@ export async function checkFences(
     await forEachBounded(dataPartitions(affected), COMMIT_CONCURRENCY, (partition) =>
       commitBarrier(partition),
     );
-    // A member that has come back may have been part of these majorities.
+    // Find out if the member is back. If so, the barriers may have committed with its vote and prove nothing.
     await dial(members.map(({ nodeId }) => nodeId));
-    // Check this last, right before the fence is written.
+    // A strong read proves that the system group has a majority. Do it last, so that the result is still fresh.
     await systemGroup.refresh();
   } catch (error) {
     if (!(error instanceof CoveyError)) throw error;

@@ -1,10 +1,10 @@
-/** The checks for the system group. Those for partitions run on whole nodes, in test/simulator/mistakes.test.ts. */
+/** Tests the fence check for the system group. Data partitions are covered in test/simulator/mistakes.test.ts. */
 import { expect, test } from "vitest";
 import { checkFences, type FenceCheckOptions } from "../../../cluster/topology/fence-check.js";
 import { CoveyError } from "../../../core/errors.js";
 import { changed, topologyOf } from "../../ring/topologies.js";
 
-/** Checks the removal of the dead node a, which no partition needs. */
+/** Runs the fence check for removing dead node "a". Every data partition has a majority without it. */
 function removeA(voters: string, more: Partial<FenceCheckOptions> = {}) {
   const before = { ...topologyOf([..."abc"]), voters: [...voters] };
   return checkFences(before, changed(before, { kind: "removeDead", nodeId: "a" }), {

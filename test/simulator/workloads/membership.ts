@@ -79,7 +79,7 @@ class Membership implements Workload {
       if (!nemesis.isHealed && random.next() < 0.3) await this.#changeSettings(random);
       if (!nemesis.isHealed) await this.#changeMembers(random);
     });
-    // Canceled moves do not resume without a new plan. Until then, a leaving member blocks a new node with its name.
+    // After a cancel, a leaving member is stuck until the next rebalance, and a new node cannot reuse its name.
     const isStuckLeaving = (): boolean =>
       currentWarnings(cluster.newest).some((warning) => warning.includes("is leaving"));
     const isJoined = (): boolean => cluster.present.every((node) => node.isUp && cluster.isMember(node));
