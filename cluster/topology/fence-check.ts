@@ -64,9 +64,11 @@ export async function checkFences(
     await forEachBounded(dataPartitions(affected), COMMIT_CONCURRENCY, (partition) =>
       commitBarrier(partition),
     );
-    // Find out if the member is back. If so, the barriers may have committed with its vote and prove nothing.
+    // A strong read proves that the system group has a majority.
+    await systemGroup.refresh();
+    // Find out if the member is back. If so, the barriers and the read may have used its vote and prove nothing.
     await dial(members.map(({ nodeId }) => nodeId));
-    // A strong read proves that the system group has a majority. Do it last, so that the result is still fresh.
+    // Dialing a dead node can take seconds, so check that the majority is still there.
     await systemGroup.refresh();
   } catch (error) {
     if (!(error instanceof CoveyError)) throw error;

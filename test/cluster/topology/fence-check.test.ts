@@ -27,3 +27,27 @@ test("no store is fenced if the voters are reachable but cannot serve a read (R4
   for (const voters of ["abc", "bc"])
     expect(await removeA(voters, { systemGroup: { refresh } })).toMatchObject({ code: "stillNeeded" });
 });
+
+test("no store is fenced if the system group could serve a read only because it came back (R41)", async () => {
+  let isBack = false;
+  let isLinkOpen = false;
+  const refusal = await removeA("abc", {
+    systemGroup: { refresh: async () => void (isBack = true) },
+    dial: async () => void (isLinkOpen = isBack),
+    isDead: () => !isLinkOpen,
+  });
+  expect(refusal?.reason).toMatch(/is alive again$/);
+});
+
+test("no store is fenced if the system group loses its majority during the dial (R41)", async () => {
+  let hasMajority = true;
+  const refusal = await removeA("abc", {
+    dial: async () => void (hasMajority = false),
+    systemGroup: {
+      refresh: async () => {
+        if (!hasMajority) throw new CoveyError("ServiceUnavailable", "no leader");
+      },
+    },
+  });
+  expect(refusal).toMatchObject({ code: "stillNeeded" });
+});
