@@ -70,7 +70,7 @@ function replicaWarnings(topology: Topology): string[] {
 }
 
 /** Warns about replicas that are stuck on a leaving member, as happens when a dead node's removal is canceled. */
-function leavingWarnings({ members, partitions }: Topology): string[] {
+export function leavingWarnings({ members, partitions }: Topology): string[] {
   return members.flatMap(({ nodeId, name, state }) => {
     if (state !== "leaving") return [];
     const count = partitions.filter(({ replicas, target }) => (target ?? replicas).includes(nodeId)).length;

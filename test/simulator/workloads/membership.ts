@@ -4,7 +4,7 @@
  * be placed correctly. The other workloads check that no data is lost.
  */
 import { nextBetween, nextInteger, shuffle, type Random } from "../../../core/random.js";
-import { currentWarnings } from "../../../cluster/changes/topology-warnings.js";
+import { leavingWarnings } from "../../../cluster/changes/topology-warnings.js";
 import type { TopologyRequest } from "../../../cluster/topology/topology-request.js";
 import { byMachine, machineCountOf } from "../../../ring/machines.js";
 import type { Topology } from "../../../ring/topology.js";
@@ -80,8 +80,7 @@ class Membership implements Workload {
       if (!nemesis.isHealed) await this.#changeMembers(random);
     });
     // After a cancel, a leaving member is stuck until the next rebalance, and a new node cannot reuse its name.
-    const isStuckLeaving = (): boolean =>
-      currentWarnings(cluster.newest).some((warning) => warning.includes("is leaving"));
+    const isStuckLeaving = (): boolean => leavingWarnings(cluster.newest).length > 0;
     const isJoined = (): boolean => cluster.present.every((node) => node.isUp && cluster.isMember(node));
     await cluster.until("all nodes have joined", () => isJoined() || isStuckLeaving());
     await this.#run.retry("a rebalance is committed", async () => {
