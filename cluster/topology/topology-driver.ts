@@ -311,10 +311,9 @@ export class TopologyDriver {
     const message = decodeTopologyMessage(bytes);
     if (message.kind === "join") return this.#admit(from, message);
     if (memberOf(this.topology, from) !== undefined) return this.#handleMessage(from, message);
-    // The sender is not a member, for example because it was removed and does not know yet. Reply with our topology,
-    // and accept none from it, unless this node's store may have gone back to before the sender joined.
+    // The sender is not a member, for example because it was removed and does not know yet.
     if (message.kind !== "document") this.#send(from, { kind: "document", topology: this.topology });
-    else if (this.#options.mayBeOutdated() && memberOf(message.topology, from))
+    else if (memberOf(message.topology, from) && this.#acceptsFromNonMember(message.topology))
       this.#applier.offer(message.topology);
     else if (message.topology.epoch > this.#applier.newestEpoch) this.#fetchFromMemberOf(message.topology);
   }
@@ -364,6 +363,16 @@ export class TopologyDriver {
       case "joinRefused":
         return;
     }
+  }
+
+  /**
+   * Whether to accept a topology from a node that we do not know as a member (R29). That is needed if our store has gone
+   * back to before the sender joined, or if the voters we know have left while we were away. A topology of another
+   * lineage is no successor of ours, whatever its epoch (R33).
+   */
+  #acceptsFromNonMember({ lineage }: Topology): boolean {
+    if (this.#options.mayBeOutdated()) return true;
+    return lineage?.id === this.topology.lineage?.id && this.withoutMajority().includes(SYSTEM_PARTITION);
   }
 
   /** In a large cluster, only voters gossip the newest epoch (S19), and all of them may have joined while this node was away. */

@@ -514,14 +514,20 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
   #onMessage(from: NodeId, message: PeerMessage): void {
     this.transport.heard(from);
     if (message.kind === "control") this.#control.receive(from, message);
-    // Drop replication messages from non-members, which are linked only so that they can ask to join.
     else if (this.#memberIds.has(from)) this.#services?.replication.onMessage(from, message);
+    // Drop replication messages from non-members. The sender may have joined in a topology that we have not seen yet.
+    else this.#fetchTopologyIfNewer(from);
+  }
+
+  #fetchTopologyIfNewer(peer: NodeId): void {
+    const member = this.#gossip?.member(peer);
+    if (member !== undefined) this.#services?.topology.onPeerEpoch(peer, member.status.epoch);
   }
 
   #onLink(peer: NodeId, up: boolean): void {
     this.transport.onLink(peer, up);
     const member = this.#gossip?.member(peer);
-    if (up && member !== undefined) this.#services?.topology.onPeerEpoch(peer, member.status.epoch);
+    if (up) this.#fetchTopologyIfNewer(peer);
     this.#logger.info({ peer, peerName: member?.name }, up ? "peer connected" : "peer disconnected");
     this.#services?.replication.onLink(peer, up);
     this.nodeStore.memory?.markChanged(peer);

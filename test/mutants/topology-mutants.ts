@@ -186,6 +186,15 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     patch("cluster/changes/voters.ts", "majorityOf(voters.length - 1)", "0"),
   ),
   byTopology(
+    "R29",
+    "a node never accepts a topology from nodes that joined while it was away",
+    patch(
+      "cluster/topology/topology-driver.ts",
+      "this.withoutMajority().includes(SYSTEM_PARTITION)",
+      "false",
+    ),
+  ),
+  byTopology(
     "R30",
     "a move goes on although the new replicas have no majority",
     patch(SCHEDULE, "majorityOf(next.length)", "0"),

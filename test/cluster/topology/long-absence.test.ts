@@ -1,0 +1,73 @@
+/** Tests when a node accepts a topology from a node that it does not know as a member (R29). Runs whole simulated nodes. */
+import { beforeEach, expect, test, vi } from "vitest";
+import { TopologyDriver } from "../../../cluster/topology/topology-driver.js";
+import { encodeTopologyMessage } from "../../../cluster/topology/topology-message.js";
+import type { Topology } from "../../../ring/topology.js";
+import { startCluster, type SimulatedCluster } from "../../simulator/cluster.js";
+import type { SimulatedNode } from "../../simulator/node.js";
+
+let cluster: SimulatedCluster;
+let node: SimulatedNode;
+let peers: SimulatedNode[];
+
+const within = <T>(work: Promise<T>): Promise<T> => cluster.world.within(240_000, work);
+const pass = (ms: number): Promise<void> => cluster.world.run(cluster.world.nowMs + ms);
+const settle = (): Promise<void> => within(cluster.until("the cluster settles", () => cluster.isSettled));
+
+beforeEach(async () => {
+  cluster = await startCluster({ nodeCount: 3, partitionCount: 1, replicationFactor: 1 });
+  node = cluster.nodes.find(({ nodeId }) => cluster.newest.partitions[0]!.replicas.includes(nodeId))!;
+  peers = cluster.nodes.filter((other) => other !== node);
+});
+
+async function replacePeersWhileNodeIsDown(): Promise<void> {
+  node.crash({ powerCut: false });
+  for (const peer of peers) {
+    const successor = cluster.add();
+    void successor.start();
+    await pass(30_000);
+    const { services, topology } = successor;
+    await within(
+      services.admin.commit({ change: "decommission", node: peer.name }, { basedOn: topology.epoch }),
+    );
+    await within(cluster.until(`${peer.name} has left`, () => !cluster.isMember(peer)));
+  }
+}
+
+/** Sends `node` the next topology from a node that has joined in it. Returns whether `node` accepts it. */
+function acceptsFromNewNode(change: Partial<Topology> = {}): boolean {
+  const { epoch, members } = node.topology;
+  const sender = { ...members[0]!, nodeId: "new", storeId: "store-new", name: "new" };
+  const topology = { ...node.topology, epoch: epoch + 1, members: [...members, sender], ...change };
+  node.services.topology.receive("new", encodeTopologyMessage({ kind: "document", topology }));
+  return node.services.topology.newestEpoch > epoch;
+}
+
+test("a node catches up although all of its peers were replaced while it was down", async () => {
+  await replacePeersWhileNodeIsDown();
+  void node.start();
+  await settle();
+});
+
+test("it also catches up if it notices late that its old peers are gone", async () => {
+  await replacePeersWhileNodeIsDown();
+  const { epoch } = cluster.newest;
+  const withoutMajority = vi.spyOn(TopologyDriver.prototype, "withoutMajority").mockReturnValue([]);
+  void node.start();
+  await pass(30_000);
+  withoutMajority.mockRestore();
+  expect(node.topology.epoch).toBeLessThan(epoch);
+  await settle();
+});
+
+test("a node that can reach its voters accepts no topology from a non-member", () => {
+  expect(acceptsFromNewNode()).toBe(false);
+});
+
+test("a node that cannot reach its voters accepts only a topology that has its lineage and lists the sender", async () => {
+  for (const peer of peers) peer.crash({ powerCut: false });
+  await pass(20_000);
+  expect(acceptsFromNewNode({ lineage: { id: "other", epoch: 2, lost: ["gone"] } })).toBe(false);
+  expect(acceptsFromNewNode({ members: node.topology.members })).toBe(false);
+  expect(acceptsFromNewNode()).toBe(true);
+});
