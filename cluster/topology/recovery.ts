@@ -124,7 +124,7 @@ export class Recovery {
     const attempt = this.#attempt?.id === id ? this.#attempt : undefined;
     switch (message.kind) {
       case "ask":
-        this.#promisedTo = id;
+        this.#promise(id);
         return this.#send(from, { kind: "state", id, state: this.#state() });
       case "state":
         attempt?.states.set(from, message.state);
@@ -138,6 +138,11 @@ export class Recovery {
         attempt?.replies.set(from, message.refusal);
         return attempt?.onReply();
     }
+  }
+
+  #promise(attemptId: string): void {
+    this.#promisedTo = attemptId;
+    this.#options.topology.expectRecovery();
   }
 
   /** Collects the state of all survivors and makes a plan from it. */
@@ -167,7 +172,7 @@ export class Recovery {
       onReply: () => undefined,
     };
     this.#attempt = attempt;
-    this.#promisedTo = attempt.id;
+    this.#promise(attempt.id);
     const others = members.map(({ nodeId }) => nodeId).filter((id) => id !== self);
     const survivors = others.filter((id) => !lost.some(({ nodeId }) => nodeId === id));
     for (const to of survivors) if (transport.isLinked(to)) this.#send(to, { kind: "ask", id: attempt.id });

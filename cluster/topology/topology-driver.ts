@@ -54,6 +54,8 @@ const COPIED_MS = 500;
 const ADMISSIONS_MAX = 100;
 /** Minimum interval between messages sent to the same peer about an epoch mismatch. */
 const ASK_MS = 100;
+/** How long a node waits for an unsafe recovery's topology after reporting its state. A dry run never sends one. */
+const RECOVERY_MS = 60_000;
 
 export interface TopologyDriverOptions
   extends
@@ -109,6 +111,7 @@ export class TopologyDriver {
   #fetched = { epoch: 0, atMs: -Infinity };
   /** The id of the last split for which this node was told to reopen its store. */
   #grownFor = 0;
+  #recoveryUntilMs = -Infinity;
   readonly #newcomers = new Newcomers();
   readonly #reporting: Ticker;
   readonly #stops: (() => void)[] = [];
@@ -219,6 +222,11 @@ export class TopologyDriver {
   take(topology: Topology): Promise<void> {
     this.#applier.offer(topology);
     return this.#applier.run(() => Promise.resolve());
+  }
+
+  /** Call when this node reports its state for an unsafe recovery. It then ignores non-members' topologies for a while. */
+  expectRecovery(): void {
+    this.#recoveryUntilMs = this.#options.clock.monotonicMs() + RECOVERY_MS;
   }
 
   /** Resolves once every seal that this node's copy of the system group has recorded is active on this node. */
@@ -366,13 +374,18 @@ export class TopologyDriver {
   }
 
   /**
-   * Whether to accept a topology from a node that we do not know as a member (R29). That is needed if our store has gone
-   * back to before the sender joined, or if the voters we know have left while we were away. A topology of another
-   * lineage is no successor of ours, whatever its epoch (R33).
+   * Whether to accept a topology from a node that we do not know as a member (R29). That is needed if our store was
+   * rolled back to before the sender joined, or if the voters we know have left while we were away.
    */
   #acceptsFromNonMember({ lineage }: Topology): boolean {
-    if (this.#options.mayBeOutdated()) return true;
-    return lineage?.id === this.topology.lineage?.id && this.withoutMajority().includes(SYSTEM_PARTITION);
+    const { mayBeOutdated, clock } = this.#options;
+    if (mayBeOutdated()) return true;
+    // An unsafe recovery cannot fence a node that the survivors never heard of. Do not let that node undo it (R33).
+    const own = this.topology;
+    const mayBeRecovering =
+      clock.monotonicMs() < this.#recoveryUntilMs || this.#applier.newestEpoch > own.epoch;
+    const mayHaveDiverged = own.lineage !== undefined && own.lineage.id !== lineage?.id;
+    return !mayBeRecovering && !mayHaveDiverged && this.withoutMajority().includes(SYSTEM_PARTITION);
   }
 
   /** In a large cluster, only voters gossip the newest epoch (S19), and all of them may have joined while this node was away. */

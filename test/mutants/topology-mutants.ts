@@ -188,11 +188,7 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
   byTopology(
     "R29",
     "a node never accepts a topology from nodes that joined while it was away",
-    patch(
-      "cluster/topology/topology-driver.ts",
-      "this.withoutMajority().includes(SYSTEM_PARTITION)",
-      "false",
-    ),
+    patch(TOPOLOGY, "this.withoutMajority().includes(SYSTEM_PARTITION)", "false"),
   ),
   byTopology(
     "R30",

@@ -1,5 +1,5 @@
 /** Tests when a node accepts a topology from a node that it does not know as a member (R29). Runs whole simulated nodes. */
-import { beforeEach, expect, test, vi } from "vitest";
+import { beforeEach, describe, expect, test, vi } from "vitest";
 import { TopologyDriver } from "../../../cluster/topology/topology-driver.js";
 import { encodeTopologyMessage } from "../../../cluster/topology/topology-message.js";
 import type { Topology } from "../../../ring/topology.js";
@@ -36,7 +36,8 @@ async function replacePeersWhileNodeIsDown(): Promise<void> {
 
 /** Sends `node` the next topology from a node that has joined in it. Returns whether `node` accepts it. */
 function acceptsFromNewNode(change: Partial<Topology> = {}): boolean {
-  const { epoch, members } = node.topology;
+  const { members } = node.topology;
+  const epoch = node.services.topology.newestEpoch;
   const sender = { ...members[0]!, nodeId: "new", storeId: "store-new", name: "new" };
   const topology = { ...node.topology, epoch: epoch + 1, members: [...members, sender], ...change };
   node.services.topology.receive("new", encodeTopologyMessage({ kind: "document", topology }));
@@ -49,7 +50,7 @@ test("a node catches up although all of its peers were replaced while it was dow
   await settle();
 });
 
-test("it also catches up if it notices late that its old peers are gone", async () => {
+test("a node catches up even if it notices late that its old peers are gone", async () => {
   await replacePeersWhileNodeIsDown();
   const { epoch } = cluster.newest;
   const withoutMajority = vi.spyOn(TopologyDriver.prototype, "withoutMajority").mockReturnValue([]);
@@ -64,10 +65,37 @@ test("a node that can reach its voters accepts no topology from a non-member", (
   expect(acceptsFromNewNode()).toBe(false);
 });
 
-test("a node that cannot reach its voters accepts only a topology that has its lineage and lists the sender", async () => {
-  for (const peer of peers) peer.crash({ powerCut: false });
-  await pass(20_000);
-  expect(acceptsFromNewNode({ lineage: { id: "other", epoch: 2, lost: ["gone"] } })).toBe(false);
-  expect(acceptsFromNewNode({ members: node.topology.members })).toBe(false);
-  expect(acceptsFromNewNode()).toBe(true);
+describe("a node that cannot reach its voters", () => {
+  const lineage = { id: "recovered", epoch: 1, lost: ["gone"] };
+
+  beforeEach(async () => {
+    for (const peer of peers) peer.crash({ powerCut: false });
+    const areDead = (): boolean => peers.every(({ nodeId }) => node.services.members.isDead(nodeId));
+    await within(cluster.until("the peers are declared dead", areDead));
+  });
+
+  test("accepts a non-member's topology only if it lists the sender", () => {
+    expect(acceptsFromNewNode({ members: node.topology.members })).toBe(false);
+    expect(acceptsFromNewNode()).toBe(true);
+  });
+
+  test("accepts it although the cluster has recorded its first loss in the meantime (R42)", () => {
+    expect(acceptsFromNewNode({ lineage })).toBe(true);
+  });
+
+  test("ignores it for a minute after reporting its state for an unsafe recovery (R33)", async () => {
+    const plan = await within(node.services.recovery.plan(peers.map(({ name }) => name)));
+    expect(plan).not.toHaveProperty("reason");
+    expect(acceptsFromNewNode()).toBe(false);
+    await pass(70_000);
+    expect(acceptsFromNewNode()).toBe(true);
+  });
+
+  test("ignores the old lineage as soon as it has begun to persist a new one (R33)", async () => {
+    const taken = node.services.topology.take({ ...node.topology, epoch: node.topology.epoch + 1, lineage });
+    expect(acceptsFromNewNode({ lineage: undefined })).toBe(false);
+    await within(taken);
+    expect(acceptsFromNewNode({ lineage: undefined })).toBe(false);
+    expect(acceptsFromNewNode({ lineage })).toBe(true);
+  });
 });
