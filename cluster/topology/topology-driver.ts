@@ -7,7 +7,6 @@
  */
 import type { Background } from "../../core/background.js";
 import type { Clock } from "../../core/clock.js";
-import { CoveyError } from "../../core/errors.js";
 import {
   type Epoch,
   type LogIndex,
@@ -23,12 +22,10 @@ import { isQuorum, majorityOf } from "../../ring/configuration.js";
 import { memberOf, takesPart, type Topology } from "../../ring/topology.js";
 import { StoreClosedError } from "../../storage/errors.js";
 import type { Store } from "../../storage/store.js";
-import { admissionOf, adviceFor, unsupportedBuild, type JoinContext } from "./admission.js";
 import { checkFences, type FenceCheckOptions } from "./fence-check.js";
-import type { RunningAs } from "./member-updates.js";
+import { JoinRequests, type JoinRequestsOptions } from "./join-requests.js";
 import { Moves } from "./moves.js";
 import { hasNewMoves, MoveProgress } from "./move-progress.js";
-import { Newcomers } from "./newcomers.js";
 import { estimateSizes } from "./partition-sizes.js";
 import { Splits, type SplitsOptions } from "./splits.js";
 import { TopologyApplier, type TopologyApplierOptions } from "./topology-applier.js";
@@ -50,8 +47,6 @@ const REPORT_MS = 100;
 const REPEAT_MS = 2_000;
 /** How often the bytes copied so far are reported. They change all the time, and no step waits for them. */
 const COPIED_MS = 500;
-/** Maximum number of queued join requests. Further nodes have to retry. */
-const ADMISSIONS_MAX = 100;
 /** Minimum interval between messages sent to the same peer about an epoch mismatch. */
 const ASK_MS = 100;
 /** How long a node waits for an unsafe recovery's topology after reporting its state. A dry run never sends one. */
@@ -60,10 +55,10 @@ const RECOVERY_MS = 60_000;
 export interface TopologyDriverOptions
   extends
     Pick<FenceCheckOptions, "commitBarrier" | "dial">,
+    Pick<JoinRequestsOptions, "clusterName" | "joining" | "runningAs">,
     Pick<SplitsOptions, "sendSplitStep">,
     Pick<TopologyApplierOptions, "growStore"> {
   readonly self: NodeId;
-  readonly clusterName: string;
   readonly clock: Clock;
   readonly background: Pick<Background, "isYielding">;
   readonly store: Store;
@@ -73,8 +68,6 @@ export interface TopologyDriverOptions
   readonly systemGroup: SystemGroup;
   /** The topology that replication was started with. */
   readonly topology: Topology;
-  readonly joining: Omit<JoinContext, "bytesOf" | "runningAs">;
-  readonly runningAs: RunningAs;
   /** Whether the link to a node stays open (S19). It changes with `onChange`. */
   readonly isNeighbor: (nodeId: NodeId) => boolean;
   /** Whether this node's store has lost writes, and so perhaps topologies (R16, R42). */
@@ -112,16 +105,9 @@ export class TopologyDriver {
   /** The id of the last split for which this node was told to reopen its store. */
   #grownFor = 0;
   #recoveryUntilMs = -Infinity;
-  readonly #newcomers = new Newcomers();
+  readonly #joinRequests: JoinRequests;
   readonly #reporting: Ticker;
   readonly #stops: (() => void)[] = [];
-  /** Serializes admissions, so that none is planned on a topology that is about to change. */
-  #admissions: Promise<void> = Promise.resolve();
-  /**
-   * Nodes whose join request is queued. Used to drop duplicates, because a node retries every second even when the
-   * system group is slow.
-   */
-  readonly #awaitingAdmission = new Set<NodeId>();
 
   constructor(options: TopologyDriverOptions) {
     const { self, replication, systemGroup } = options;
@@ -140,6 +126,14 @@ export class TopologyDriver {
       known: () => this.#applier.topology,
       lineageChanges: options.lineageChanges ?? (() => ({ changes: [], isLast: true })),
       checkFences: (before, after) => checkFences(before, after, { ...options, ...this.context() }),
+    });
+    this.#joinRequests = new JoinRequests({
+      ...options,
+      writer: this.writer,
+      topology: () => this.topology,
+      estimateSizes: () => this.estimateSizes(),
+      send: (to, message) => this.#send(to, message),
+      fail: (error) => this.#fail(error),
     });
     this.upgrade = new Upgrade({
       ...options,
@@ -282,7 +276,7 @@ export class TopologyDriver {
       runningAs,
       isDead: joining.isDead,
       isReachable: (nodeId) => nodeId === self || transport.isLinked(nodeId),
-      newcomers: this.#newcomers.list(clock.monotonicMs()),
+      newcomers: this.#joinRequests.newcomers.list(clock.monotonicMs()),
     };
   }
 
@@ -317,7 +311,7 @@ export class TopologyDriver {
   /** Handles a control message on `TOPOLOGY_TOPIC`. Throws FormatError if it is malformed. */
   receive(from: NodeId, bytes: Uint8Array): void {
     const message = decodeTopologyMessage(bytes);
-    if (message.kind === "join") return this.#admit(from, message);
+    if (message.kind === "join") return this.#joinRequests.receive(from, message);
     if (memberOf(this.topology, from) !== undefined) return this.#handleMessage(from, message);
     // The sender is not a member, for example because it was removed and does not know yet.
     if (message.kind !== "document") this.#send(from, { kind: "document", topology: this.topology });
@@ -494,42 +488,6 @@ export class TopologyDriver {
       }
       await this.#findLeftovers();
     });
-  }
-
-  #admit(from: NodeId, request: Extract<TopologyMessage, { kind: "join" }>): void {
-    const { clusterName, member } = request;
-    const refuse = (reason: string): void => this.#send(from, { kind: "joinRefused", reason });
-    if (clusterName !== this.#options.clusterName)
-      return refuse(`the cluster has clusterName "${this.#options.clusterName}", not "${clusterName}"`);
-    if (member.nodeId !== from) return refuse("a node can request admission only for itself");
-    const { joining, runningAs, versions, log, clock } = this.#options;
-    const unsupportedIn = (topology: Topology) =>
-      unsupportedBuild(request, topology, versions.version!.minimum);
-    // Check before the node is listed as a newcomer, which an operator could admit as a replacement.
-    const unsupported = unsupportedIn(this.topology);
-    if (unsupported !== undefined) return refuse(unsupported.reason);
-    this.#newcomers.asked(member, clock.monotonicMs());
-    const waiting = this.#awaitingAdmission;
-    if (waiting.has(from) || waiting.size >= ADMISSIONS_MAX) return;
-    waiting.add(from);
-    this.#admissions = this.#admissions
-      .then(async () => {
-        const bytesOf = await this.estimateSizes();
-        const outcome = await this.writer.change(
-          (topology) =>
-            unsupportedIn(topology) ?? admissionOf(topology, member, { ...joining, runningAs, bytesOf }),
-        );
-        if (outcome.kind === "refused") return refuse(outcome.reason + adviceFor(this.topology, member));
-        this.#newcomers.admitted(member.nodeId);
-        log({ peer: from, peerName: member.name, epoch: outcome.topology.epoch }, "node admitted to cluster");
-        this.#send(from, { kind: "document", topology: outcome.topology });
-      })
-      .catch((error: unknown) => {
-        if (error instanceof CoveyError)
-          refuse(`the cluster cannot admit nodes now: ${error.message}${adviceFor(this.topology, member)}`);
-        else this.#fail(error);
-      })
-      .finally(() => waiting.delete(from));
   }
 
   #send(to: NodeId, message: TopologyMessage): void {
