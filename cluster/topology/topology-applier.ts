@@ -8,7 +8,7 @@ import type { Epoch, NodeId } from "../../core/ids.js";
 import { depthOf } from "../../core/partition-map.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import { configurationOf, systemConfigurationOf, type Configuration } from "../../ring/configuration.js";
-import { memberOf, type Topology } from "../../ring/topology.js";
+import { lastRecoveryOf, memberOf, type Topology } from "../../ring/topology.js";
 import type { Store } from "../../storage/store.js";
 import { storeTopology } from "./topology-record.js";
 import type { NodeVersions } from "./upgrade.js";
@@ -41,14 +41,14 @@ export class TopologyApplier {
   #topology: Topology;
   /** The newest topology that is waiting to be applied. */
   #offered: Topology | undefined;
-  #newestEpoch: Epoch;
+  #newest: Topology;
   #work: Promise<void> = Promise.resolve();
   #isStopped = false;
 
   constructor(options: TopologyApplierOptions) {
     this.#options = options;
     this.#topology = options.topology;
-    this.#newestEpoch = options.topology.epoch;
+    this.#newest = options.topology;
   }
 
   /** The newest topology that is persisted and active. */
@@ -58,7 +58,7 @@ export class TopologyApplier {
 
   /** The highest epoch offered so far, which may not be active yet. */
   get newestEpoch(): Epoch {
-    return this.#newestEpoch;
+    return this.#newest.epoch;
   }
 
   /** Persists the topology that replication was started with. */
@@ -66,12 +66,13 @@ export class TopologyApplier {
     return storeTopology(this.#options.store, this.#topology);
   }
 
-  /** Queues a committed topology to be applied. Ignores it unless it is newer than every topology offered so far. */
+  /** Queues a committed topology to be applied. Ignores it if it is not the newest so far, or would undo an unsafe recovery. */
   offer(topology: Topology): void {
-    if (topology.clusterId !== this.#topology.clusterId || topology.epoch <= this.#newestEpoch) return;
+    if (topology.clusterId !== this.#topology.clusterId || topology.epoch <= this.#newest.epoch) return;
+    if (undoesRecovery(this.#newest, topology)) return;
     const waiting = this.#offered !== undefined;
     this.#offered = topology;
-    this.#newestEpoch = topology.epoch;
+    this.#newest = topology;
     if (!waiting) void this.run(() => this.#applyOffered());
   }
 
@@ -102,4 +103,11 @@ export class TopologyApplier {
     this.#topology = topology;
     onChange(topology, before);
   }
+}
+
+/** The old lineage can have a higher epoch, and a survivor that missed the recovery can pass it on (R33). */
+function undoesRecovery(current: Topology, offered: Topology): boolean {
+  if (lastRecoveryOf(offered) >= lastRecoveryOf(current)) return false;
+  const fenced = new Set(offered.fenced);
+  return current.fenced.some((storeId) => !fenced.has(storeId));
 }

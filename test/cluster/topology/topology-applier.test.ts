@@ -12,3 +12,20 @@ test("a topology update that arrives after shutdown does not touch the closed st
   await applier.run(() => Promise.resolve());
   expect(fail).not.toHaveBeenCalled();
 });
+
+test("a topology of the old lineage cannot undo an unsafe recovery, even with a higher epoch (R33)", async () => {
+  const topology = topologyOf(["a"]);
+  const applier = new TopologyApplier({ topology } as TopologyApplierOptions);
+  await applier.stop();
+  const recovered = {
+    ...topology,
+    epoch: 5,
+    fenced: ["store-b"],
+    lineage: { id: "new", epoch: 5, lost: ["b"] },
+  };
+  applier.offer(recovered);
+  applier.offer({ ...topology, epoch: 9 });
+  expect(applier.newestEpoch).toBe(5);
+  applier.offer({ ...recovered, epoch: 6 });
+  expect(applier.newestEpoch).toBe(6);
+});
