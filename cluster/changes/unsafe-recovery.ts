@@ -28,6 +28,7 @@ import { applyChanges, type MoveTarget, type TopologyChange } from "./topology-c
 import {
   memberOf,
   takesPart,
+  undoesRecovery,
   type PartitionConfiguration,
   type Topology,
   type TopologyMember,
@@ -100,6 +101,8 @@ export function planRecovery(
 ): RecoveryPlan | Refused {
   const topology = newestOf(states);
   if (topology === undefined) return refused("tooFewMembers", "no survivor has reported its copies");
+  const diverged = refuseIfDiverged(states);
+  if (diverged !== undefined) return diverged;
   const isLost = (nodeId: NodeId): boolean => lost.includes(nodeId);
   const nonMember = lost.find((nodeId) => memberOf(topology, nodeId) === undefined);
   if (nonMember !== undefined) return refused("unknownMember", `${nonMember} is not a member`);
@@ -211,6 +214,22 @@ export function newestOf(states: ReadonlyMap<NodeId, SurvivorState>): Topology |
   for (const { topology } of states.values())
     if (newest === undefined || topology.epoch > newest.epoch) newest = topology;
   return newest;
+}
+
+/** A plan based on the old lineage would discard what has been written since the last recovery. */
+function refuseIfDiverged(states: ReadonlyMap<NodeId, SurvivorState>): Refused | undefined {
+  for (const { topology: recovered } of states.values()) {
+    for (const [nodeId, { topology }] of states) {
+      // A node with a lower epoch will accept the recovered topology.
+      if (topology.epoch < recovered.epoch || !undoesRecovery(recovered, topology)) continue;
+      const member = memberOf(topology, nodeId);
+      return refused(
+        "wrongState",
+        `${member ? nameOf(member) : nodeId} missed an earlier recovery and cannot catch up: stop it and declare it lost too`,
+      );
+    }
+  }
+  return undefined;
 }
 
 type Copy = Omit<RecoveredGroup, "lost">;

@@ -8,7 +8,7 @@ import type { Epoch, NodeId } from "../../core/ids.js";
 import { depthOf } from "../../core/partition-map.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import { configurationOf, systemConfigurationOf, type Configuration } from "../../ring/configuration.js";
-import { lastRecoveryOf, memberOf, type Topology } from "../../ring/topology.js";
+import { memberOf, undoesRecovery, type Topology } from "../../ring/topology.js";
 import type { Store } from "../../storage/store.js";
 import { storeTopology } from "./topology-record.js";
 import type { NodeVersions } from "./upgrade.js";
@@ -24,6 +24,7 @@ export interface TopologyApplierOptions {
   readonly growStore: (partitionCount: number) => Promise<void>;
   /** Called once a newer topology is persisted and active. */
   readonly onChange: (topology: Topology, before: Topology) => void;
+  readonly log: (what: object, message: string) => void;
   readonly fail: (error: unknown) => void;
 }
 
@@ -42,6 +43,7 @@ export class TopologyApplier {
   /** The newest topology that is waiting to be applied. */
   #offered: Topology | undefined;
   #newest: Topology;
+  #ignoredEpoch: Epoch = 0;
   #work: Promise<void> = Promise.resolve();
   #isStopped = false;
 
@@ -69,7 +71,7 @@ export class TopologyApplier {
   /** Queues a committed topology to be applied. Ignores it if it is not the newest so far, or would undo an unsafe recovery. */
   offer(topology: Topology): void {
     if (topology.clusterId !== this.#topology.clusterId || topology.epoch <= this.#newest.epoch) return;
-    if (undoesRecovery(this.#newest, topology)) return;
+    if (undoesRecovery(this.#newest, topology)) return this.#logIgnored(topology);
     const waiting = this.#offered !== undefined;
     this.#offered = topology;
     this.#newest = topology;
@@ -88,6 +90,15 @@ export class TopologyApplier {
     return this.#work;
   }
 
+  #logIgnored({ epoch }: Topology): void {
+    if (epoch <= this.#ignoredEpoch) return;
+    this.#ignoredEpoch = epoch;
+    this.#options.log(
+      { epoch, ownEpoch: this.newestEpoch },
+      "ignoring a topology that would undo a recovery",
+    );
+  }
+
   async #applyOffered(): Promise<void> {
     const topology = this.#offered!;
     const before = this.#topology;
@@ -103,11 +114,4 @@ export class TopologyApplier {
     this.#topology = topology;
     onChange(topology, before);
   }
-}
-
-/** The old lineage can have a higher epoch, and a survivor that missed the recovery can pass it on (R33). */
-function undoesRecovery(current: Topology, offered: Topology): boolean {
-  if (lastRecoveryOf(offered) >= lastRecoveryOf(current)) return false;
-  const fenced = new Set(offered.fenced);
-  return current.fenced.some((storeId) => !fenced.has(storeId));
 }

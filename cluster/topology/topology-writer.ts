@@ -6,7 +6,7 @@ import { CoveyError } from "../../core/errors.js";
 import type { SystemChange, SystemGroup } from "../../replication/system-group/system-group.js";
 import type { Refused } from "../changes/refusal.js";
 import { applyChanges, type ChangeOutcome, type TopologyChange } from "../changes/topology-change.js";
-import type { Topology } from "../../ring/topology.js";
+import { undoesRecovery, type Topology } from "../../ring/topology.js";
 import { topologyRecordsIn, type TopologyRecords } from "./topology-record.js";
 
 /** Maximum number of writes for one change. Retries after a conflict and batches of `lineageChanges` both count. */
@@ -97,7 +97,7 @@ export class TopologyWriter {
 
   /**
    * Returns the topology recorded in this node's copy of the system group, or undefined if the node has already seen a
-   * newer one.
+   * newer one. Throws CoveyError if this node ignores that topology, since a change to it would never take effect.
    */
   #find(): Found | undefined {
     const records = topologyRecordsIn(this.#options.systemGroup);
@@ -107,6 +107,12 @@ export class TopologyWriter {
     if (topology === undefined)
       return known.epoch === 1 ? { topology: known, records, isRecorded: true } : undefined;
     if (topology.epoch < known.epoch) return undefined;
+    if (undoesRecovery(known, topology)) {
+      throw new CoveyError(
+        "ServiceUnavailable",
+        `the system group's topology (epoch ${topology.epoch}) would undo a recovery that this node has applied`,
+      );
+    }
     return { topology, records, isRecorded: true };
   }
 

@@ -191,6 +191,21 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     patch(TOPOLOGY, "this.withoutMajority().includes(SYSTEM_PARTITION)", "false"),
   ),
   byTopology(
+    "R33",
+    "a node goes back to the old lineage if it has a higher epoch",
+    patch(APPLIER, "undoesRecovery(this.#newest, topology)", "false"),
+  ),
+  byTopology(
+    "R33",
+    "a topology change is based on the old lineage",
+    patch("cluster/topology/topology-writer.ts", "undoesRecovery(known, topology)", "false"),
+  ),
+  byTopology(
+    "R33",
+    "a second recovery is based on the old lineage",
+    patch("cluster/changes/unsafe-recovery.ts", "diverged !== undefined", "false"),
+  ),
+  byTopology(
     "R30",
     "a move goes on although the new replicas have no majority",
     patch(SCHEDULE, "majorityOf(next.length)", "0"),

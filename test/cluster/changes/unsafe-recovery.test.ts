@@ -122,6 +122,32 @@ it("an unsafe recovery starts from the newest topology that any survivor has", (
   expect(plan.survivors.map(({ nodeId }) => nodeId)).toEqual(["c", "d"]);
 });
 
+describe("a second unsafe recovery with a survivor that missed the first", () => {
+  const old = topologyOf(["a", "b", "c", "d", "e"]);
+  const lost = ["a", "b", "c"];
+  const after = recovered(old, planned([survivor(old, "d"), survivor(old, "e")], lost));
+  const planWithOldLineageAt = (epoch: number) =>
+    planRecovery(new Map([survivor({ ...old, epoch }, "e"), survivor(after, "d")]), lost, sizes);
+
+  it.each([after.epoch, after.epoch + 7])("is refused if the old lineage has reached epoch %i", (epoch) => {
+    expect(planWithOldLineageAt(epoch)).toHaveProperty(
+      "reason",
+      expect.stringContaining("(e) missed an earlier recovery"),
+    );
+  });
+
+  it("does not blame a survivor that is only behind", () => {
+    expect(planWithOldLineageAt(old.epoch)).toHaveProperty(
+      "reason",
+      expect.stringContaining("keeps its majority"),
+    );
+  });
+
+  it("builds on the first once that survivor is declared lost too", () => {
+    expect(planned([survivor(after, "d")], [...lost, "e"]).basedOn).toBe(after.epoch);
+  });
+});
+
 describe("an unsafe recovery after two of five nodes are lost", () => {
   const topology = topologyOf(["a", "b", "c", "d", "e"], { partitionCount: 32 });
   const states = ["c", "d", "e"].map((nodeId) => survivor(topology, nodeId));

@@ -15,7 +15,8 @@ test("a topology update that arrives after shutdown does not touch the closed st
 
 test("a topology of the old lineage cannot undo an unsafe recovery, even with a higher epoch (R33)", async () => {
   const topology = topologyOf(["a"]);
-  const applier = new TopologyApplier({ topology } as TopologyApplierOptions);
+  const log = vi.fn();
+  const applier = new TopologyApplier({ topology, log } as object as TopologyApplierOptions);
   await applier.stop();
   const recovered = {
     ...topology,
@@ -25,7 +26,9 @@ test("a topology of the old lineage cannot undo an unsafe recovery, even with a 
   };
   applier.offer(recovered);
   applier.offer({ ...topology, epoch: 9 });
+  applier.offer({ ...topology, epoch: 9 });
   expect(applier.newestEpoch).toBe(5);
+  expect(log).toHaveBeenCalledOnce();
   applier.offer({ ...recovered, epoch: 6 });
   expect(applier.newestEpoch).toBe(6);
 });

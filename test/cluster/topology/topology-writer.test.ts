@@ -74,6 +74,14 @@ describe("the first topology after an unsafe recovery", () => {
     expect(group.get(TOPOLOGY_RECORD)?.version).toBe(2);
   });
 
+  it.each([9, 10])("is not reported as committed if the old lineage has reached epoch %i", async (epoch) => {
+    const group = new FakeSystemGroup();
+    const value = encodeTopology({ ...old, epoch });
+    await group.compareAndSet([{ key: TOPOLOGY_RECORD, expectedVersion: 0, value }]);
+    const writer = writerOver(group, { ...recovered, fenced: [...old.fenced, "store-b"] });
+    await expect(writer.change(() => [])).rejects.toThrow("would undo a recovery");
+  });
+
   it("is the base of the next change, instead of the older stored topology", async () => {
     const group = await groupWithOldRecord();
     const outcome = await writerOver(group, recovered).change((newest) => {
