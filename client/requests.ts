@@ -328,7 +328,10 @@ export interface SearchVectorsInput extends Expressions {
 export interface SearchVectorsOutput {
   /** The best comes first. `score` is the result of the index's distance function. */
   readonly searchResults: readonly { readonly item: ReturnedItem; readonly score: number }[];
-  readonly consumedCapacity?: { readonly vectorSearchRequestBytes: number };
+  readonly consumedCapacity?: {
+    readonly vectorSearchRequestBytes: number;
+    readonly vectorSearchUnits: number;
+  };
 }
 
 export interface KeysAndAttributes extends ExpressionNames {

@@ -59,9 +59,13 @@ function vectorRow(
   if (list?.length !== dimensions) return undefined;
   const floats = floatsOfList(list);
   if (typeof floats === "number") return undefined;
+  // A filter attribute may be missing or empty.
   const filters = keysOf(
     item,
-    filtersOf(index).filter(({ name }) => attributeOf(item, name) !== undefined),
+    filtersOf(index).filter(({ name, type }) => {
+      const value = attributeOf(item, name);
+      return value !== undefined && value[type] !== "";
+    }),
   );
   if (filters === undefined || filters.some(({ length }) => length > SORT_KEY_BYTES_MAX)) return undefined;
   return projectedRow(table, index, key, {

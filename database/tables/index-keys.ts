@@ -1,6 +1,6 @@
 /**
  * Validates an item's index keys and vectors. An item that lacks one simply has no row in that index. A value that is
- * empty, too long or of the wrong type is rejected with DynamoDB's error message.
+ * empty, too long or of the wrong type is rejected with DynamoDB's error message. Only a vector index's filter value may be empty.
  */
 import {
   attributeOf,
@@ -54,7 +54,7 @@ export function withoutGlobalIndexes(table: TableDefinition): TableDefinition {
 /** One key attribute of one index. */
 export interface IndexKey extends KeyAttribute {
   readonly indexName: string;
-  readonly isPartition: boolean;
+  readonly role: "partition" | "sort" | "filter";
 }
 
 interface CheckedIndexes {
@@ -83,15 +83,16 @@ function checkedIndexes(table: TableDefinition): CheckedIndexes {
     const keysOf = (
       indexName: string,
       attributes: readonly KeyAttribute[],
-      isPartition: boolean,
-    ): IndexKey[] => attributes.map((attribute) => ({ ...attribute, indexName, isPartition }));
+      role: IndexKey["role"],
+    ): IndexKey[] => attributes.map((attribute) => ({ ...attribute, indexName, role }));
     checked = {
       keys: [
         ...global.flatMap((index) => [
-          ...keysOf(index.name, index.partition, true),
-          ...keysOf(index.name, [...index.sort, ...filtersOf(index)], false),
+          ...keysOf(index.name, index.partition, "partition"),
+          ...keysOf(index.name, index.sort, "sort"),
+          ...keysOf(index.name, filtersOf(index), "filter"),
         ]),
-        ...table.localIndexes.flatMap(({ name, sort }) => keysOf(name, [sort], false)),
+        ...table.localIndexes.flatMap(({ name, sort }) => keysOf(name, [sort], "sort")),
       ],
       composite: global.filter(({ partition, sort }) => partition.length > 1 || sort.length > 1),
       vectors: global.filter(isVectorIndex),
@@ -167,7 +168,7 @@ export function refuseIndexKeyType({ name, type, indexName }: IndexKey, actual: 
 
 /** Like `checkIndexKey`, but with DynamoDB's message for an update. */
 export function checkUpdatedIndexKey(key: IndexKey, value: AttributeValue): void {
-  if (value[key.type] === "") {
+  if (value[key.type] === "" && key.role !== "filter") {
     throw validationError(
       "One or more parameter values are not valid. The update expression attempted to update a secondary index key to a " +
         `value that is not supported. The AttributeValue for a key attribute cannot contain an empty ${emptyName(key.type)} value.`,
@@ -178,10 +179,10 @@ export function checkUpdatedIndexKey(key: IndexKey, value: AttributeValue): void
 
 /** Throws ValidationException if `value` is not valid for the index key. */
 function checkIndexKey(key: IndexKey, value: AttributeValue): void {
-  const { name, type, indexName, isPartition } = key;
+  const { name, type, indexName, role } = key;
   const content = value[type];
   if (content === undefined) refuseIndexKeyType(key, typeOf(value));
-  if (content === "") {
+  if (content === "" && role !== "filter") {
     throw validationError(
       "One or more parameter values are not valid. A value specified for a secondary index key is not supported. " +
         `The AttributeValue for a key attribute cannot contain an empty ${emptyName(type)} value. ` +
@@ -190,8 +191,8 @@ function checkIndexKey(key: IndexKey, value: AttributeValue): void {
   }
   if (type === "N") return;
   const bytes = contentBytes(type, content);
-  if (isPartition && bytes > PARTITION_KEY_BYTES_MAX) throw partitionKeyTooLong();
-  if (!isPartition && bytes > SORT_KEY_BYTES_MAX) throw sortKeyTooLong();
+  if (role === "partition" && bytes > PARTITION_KEY_BYTES_MAX) throw partitionKeyTooLong();
+  if (role !== "partition" && bytes > SORT_KEY_BYTES_MAX) throw sortKeyTooLong();
 }
 
 function checkKeySizes({ partition, sort }: GlobalIndex, item: Item): void {

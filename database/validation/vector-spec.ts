@@ -19,6 +19,7 @@ export interface VectorIndexSpec extends Omit<IndexSpec, "KeySchema"> {
 
 const VECTOR_INDEXES_MAX = 5;
 const FILTERS_MAX = 18;
+const NON_KEY_ATTRIBUTES_MAX = 20;
 
 /** Returns the index's definition. Throws ValidationException. */
 export function vectorIndexOf(
@@ -41,6 +42,14 @@ export function vectorIndexOf(
     throw invalid("One element in SearchSchema is not defined in attribute definitions");
   if (isDefined(attribute)) throw definedVector(attribute);
   checkProjection(spec);
+  const filters = names.filter((name) => name !== hashes[0]?.AttributeName);
+  if (
+    new Set([attribute, ...filters, ...(spec.Projection.NonKeyAttributes ?? [])]).size >
+    NON_KEY_ATTRIBUTES_MAX
+  )
+    throw invalid(
+      `A vector index can project at most ${NON_KEY_ATTRIBUTES_MAX} non-key attributes, including its vector and INLINE_FILTER attributes`,
+    );
   const schema = names.map((name) => attributeNamed(definitions, name));
   return {
     name: spec.IndexName,

@@ -1,6 +1,6 @@
 /**
  * Applies a search's condition to the entries of a code table (V5). An entry has its filter values in the encoding of keys, whose
- * bytes sort like the values, so the result is exact. Each value has a two-byte length prefix; 0 means missing.
+ * bytes sort like the values, so the result is exact. Each value has a two-byte prefix with its length, or with `MISSING`.
  */
 import { ByteWriter } from "../../core/byte-writer.js";
 import { compareBytes } from "../../core/bytes.js";
@@ -14,6 +14,7 @@ import { operandsOf } from "../validation/search-condition.js";
 export type Filter = (bytes: Uint8Array, at: number) => boolean;
 
 const LENGTH_BYTES = 2;
+const MISSING = 0xffff;
 /** The order is NaN if the value is missing. As in other conditions, only `<>` holds then. */
 const HOLDS: Readonly<Record<Comparator, (order: number) => boolean>> = {
   "=": (order) => order === 0,
@@ -28,7 +29,7 @@ export function encodeFilterValues(attributes: readonly KeyAttribute[], item: It
   const writer = new ByteWriter(64);
   for (const { name, type } of attributes) {
     const content = attributeOf(item, name)?.[type];
-    if (content === undefined) writer.uint16(0);
+    if (content === undefined) writer.uint16(MISSING);
     else {
       const value = encodeKeyValue(type, content);
       writer.uint16(value.length).raw(value);
@@ -64,7 +65,7 @@ export function compileFilter(attributes: readonly KeyAttribute[], condition: Co
         values.map((value) => encodeKeyValue(type, value[type]!)),
       );
       return (bytes, at) => {
-        for (let i = 0; i < position; i++) at += LENGTH_BYTES + lengthAt(bytes, at);
+        for (let i = 0; i < position; i++) at += LENGTH_BYTES + (lengthAt(bytes, at) ?? 0);
         return test(bytes, at);
       };
     }
@@ -81,7 +82,7 @@ function testOf(predicate: Condition, values: Uint8Array[]): Filter {
   }
   if (predicate.kind === "between")
     return (bytes, at) => compareAt(bytes, at, first!) >= 0 && compareAt(bytes, at, second!) <= 0;
-  if (predicate.kind === "exists") return (bytes, at) => lengthAt(bytes, at) > 0;
+  if (predicate.kind === "exists") return (bytes, at) => lengthAt(bytes, at) !== undefined;
   values.sort(compareBytes);
   return (bytes, at) => isAmong(bytes, at, values);
 }
@@ -99,7 +100,7 @@ function isAmong(bytes: Uint8Array, at: number, sorted: readonly Uint8Array[]): 
 
 function compareAt(bytes: Uint8Array, at: number, value: Uint8Array): number {
   const length = lengthAt(bytes, at);
-  if (length === 0) return NaN;
+  if (length === undefined) return NaN;
   for (let i = 0; i < length && i < value.length; i++) {
     const order = bytes[at + LENGTH_BYTES + i]! - value[i]!;
     if (order !== 0) return order;
@@ -107,6 +108,8 @@ function compareAt(bytes: Uint8Array, at: number, value: Uint8Array): number {
   return length - value.length;
 }
 
-function lengthAt(bytes: Uint8Array, at: number): number {
-  return (bytes[at]! << 8) | bytes[at + 1]!;
+/** Returns undefined if the value is missing. */
+function lengthAt(bytes: Uint8Array, at: number): number | undefined {
+  const length = (bytes[at]! << 8) | bytes[at + 1]!;
+  return length === MISSING ? undefined : length;
 }

@@ -94,9 +94,7 @@ export function checkProjected(
   if (index === undefined || !isGlobalIndex(index)) return;
   const missing = new Set(unprojected(table, index, projection?.paths));
   if (missing.size > 0) {
-    throw invalid(
-      `${isVectorIndex(index) ? "Vector" : "Global secondary"} index ${index.name} does not project [${[...missing].join(", ")}]`,
-    );
+    throw invalid(`Global secondary index ${index.name} does not project [${[...missing].join(", ")}]`);
   }
   if (request.Select === "ALL_ATTRIBUTES" && index.projection !== "ALL") {
     throw invalid(

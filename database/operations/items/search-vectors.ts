@@ -24,7 +24,7 @@ import { Search, type SearchPlan } from "../../vectors/search.js";
 import type { Operation } from "../operation.js";
 import { permissionOn, targetOf } from "../permissions/table-permissions.js";
 import { itemsResultBytes } from "../traits.js";
-import { checkProjected, pageReadOptions, searchSource } from "./read-source.js";
+import { pageReadOptions, searchSource } from "./read-source.js";
 
 interface SearchVectorsRequest extends ExpressionMembers {
   readonly TableName: string;
@@ -90,7 +90,6 @@ export const searchVectors: Operation<SearchVectorsRequest> = {
         `Input search vector dimension ${query.length} does not match vector index dimension ${dimensions}`,
       );
     const hash = checkSearchCondition(index, condition?.root);
-    checkProjected(request, source, projection);
     const range = hash && queryRange(table, index, { partition: [hash], sort: [] });
     if (range !== undefined) services.traffic.countQuery(table, index, range.token, [hash!]);
 
@@ -118,8 +117,10 @@ export const searchVectors: Operation<SearchVectorsRequest> = {
         ["Score", jsonText(scoreOf(distance, neighbor.distance))],
       ]),
     );
+    const bytes = query.byteLength + readSize;
+    // The SDK's model lacks the second member, but DynamoDB sends it.
     const consumed =
-      capacity === "NONE" ? undefined : { VectorSearchRequestBytes: query.byteLength + readSize };
+      capacity === "NONE" ? undefined : { VectorSearchRequestBytes: bytes, VectorSearchUnits: bytes };
     return splicedResponse([
       ["SearchResults", jsonList(results)],
       ["ConsumedCapacity", jsonText(consumed)],
@@ -142,7 +143,7 @@ function conditionOnly({ condition, names, values }: Clauses, { vector }: Vector
   return { condition, values, names: Object.fromEntries(needed) };
 }
 
-/** The item has the vector only if the projection names it. */
+/** The item has the vector only if the projection names it. Unlike in a Query, it may name attributes that the index lacks. */
 function shownItem(
   { item, floats }: VectorRow,
   { vector }: VectorIndex,

@@ -236,3 +236,22 @@ describe("a write to a table with a vector index", () => {
     },
   );
 });
+
+it.each([
+  [[], 19],
+  [["tenant", "color", "price"], 17],
+] as const)(
+  "the vector and the filters of %j leave room for %i other projected attributes",
+  async (schema, count) => {
+    const create = (length: number) => {
+      const NonKeyAttributes = Array.from({ length }, (_, i) => `a${i}`);
+      const index = {
+        ...vectorIndex("near", "COSINE", schema),
+        Projection: { ProjectionType: "INCLUDE", NonKeyAttributes },
+      };
+      return VectorNode.with(index);
+    };
+    await create(count);
+    await expect(create(count + 1)).rejects.toThrow("at most 20 non-key attributes");
+  },
+);

@@ -173,11 +173,66 @@ describe("a search", () => {
     ["dimension 1 does not match vector index dimension 3", { SearchVector: [{ N: "1" }] }],
     ["SearchVector[0] is not a 32-bit", { SearchVector: [{ N: "1e39" }] }],
     ["SearchVector[0] is not a 32-bit", { SearchVector: [{ S: "1" }] }],
-    ["does not project [note]", { ProjectionExpression: "note" }],
   ])('refuses a wrong request with "%s"', async (message, more) => {
     const node = await VectorNode.with({ ...PLAIN, Projection: { ProjectionType: "KEYS_ONLY" } });
     await expect(node.search(X, more)).rejects.toThrow(message);
   });
+
+  it("leaves out the attributes of its projection that the index lacks", async () => {
+    const node = await VectorNode.with({ ...PLAIN, Projection: { ProjectionType: "KEYS_ONLY" } });
+    await node.fill(1, undefined, () => ({ meta: { M: { a: { S: "x" } } }, note: { S: "x" } }));
+    const [found] = await node.search(X, { ProjectionExpression: "pk, meta.a, note" });
+    expect(found!.Item).toEqual({ pk: { S: "k0" } });
+  });
+
+  it("reports its capacity under both of DynamoDB's names", async () => {
+    const node = await VectorNode.with(PLAIN);
+    const { ConsumedCapacity } = await node.run(
+      "SearchVectors",
+      node.request(X, { ReturnConsumedCapacity: "TOTAL" }),
+    );
+    expect(ConsumedCapacity).toEqual({ VectorSearchRequestBytes: 12, VectorSearchUnits: 12 });
+  });
+
+  it.each([
+    ["color", "S", "red"],
+    ["tag", "B", "AQ=="],
+  ] as const)(
+    "tells an empty filter value of %s from a missing one, but an empty HASH value is refused",
+    async (name, type, full) => {
+      const node = await VectorNode.with(vectorIndex("near", "COSINE", ["tenant", name, "price"]));
+      const [others, empty] = [{ tenant: { S: "t" }, price: { N: "1" } }, { [type]: "" }];
+      await node.put("missing", X, others);
+      await node.put("full", X, { ...others, [name]: { [type]: full } });
+      await node.put("put", X, { ...others, [name]: empty });
+      await node.put("updated", X, others);
+      const update = (attribute: string, value: object) =>
+        node.run("UpdateItem", {
+          ...{ TableName, Key: { pk: { S: "updated" } } },
+          ...{ UpdateExpression: `SET ${attribute} = :v`, ExpressionAttributeValues: { ":v": value } },
+        });
+      await update(name, empty);
+      await node.feed();
+      const found = async (condition: string) => {
+        const values = {
+          ":t": others.tenant,
+          ":p": others.price,
+          ...(condition.includes(":e") && { ":e": empty }),
+        };
+        const SearchConditionExpression = `tenant = :t AND price = :p AND ${condition}`;
+        const results = await node.search(X, {
+          SearchConditionExpression,
+          ExpressionAttributeValues: values,
+        });
+        return results.map(({ Item }) => Item["pk"]!.S).sort();
+      };
+      expect(await found(`${name} = :e`)).toEqual(["put", "updated"]);
+      expect(await found(`${name} > :e`)).toEqual(["full"]);
+      expect(await found(`attribute_not_exists(${name})`)).toEqual(["missing"]);
+      await expect(node.put("x", X, { tenant: { S: "" } })).rejects.toThrow("cannot contain an empty string");
+      await expect(update("tenant", { S: "" })).rejects.toThrow("cannot contain an empty string");
+    },
+  );
 
   it("is the only way to read the index", async () => {
     const node = await VectorNode.with(PLAIN);
