@@ -4,17 +4,25 @@
  */
 import { ITEM_BYTES_MAX, utf8Size, valueSize } from "../../core/items/item-size.js";
 import type { BoundUpdate, UpdateValue } from "../expressions/expressions.js";
+import { UPDATE_TOO_LARGE } from "../expressions/update.js";
 import { UnfitItemError } from "../tables/unfit-item.js";
 
+/** What DynamoDB was measured to add in UpdateItem, but not in a transaction or statement. It documents none of it. */
+const OVERHEAD_BYTES = { update: 3, set: 19, add: 19, remove: 2, delete: 2, nesting: 4 };
+
 /** Throws ValidationException if the update sets too much data. */
-export function checkStatementSize(update: BoundUpdate): void {
-  let size = 0;
-  for (const action of update.actions) {
-    if (action.kind === "set") size += utf8Size(action.path[0] as string) + givenSize(action.value);
+export function checkStatementSize({ actions }: BoundUpdate, hasOverhead: boolean): void {
+  let [size, overhead] = [0, OVERHEAD_BYTES.update];
+  for (const action of actions) {
+    overhead += OVERHEAD_BYTES[action.kind];
+    if (action.kind !== "set" && action.kind !== "add") continue;
+    const [name, ...steps] = action.path;
+    size +=
+      utf8Size(name as string) + (action.kind === "set" ? givenSize(action.value) : valueSize(action.value));
+    for (const step of steps)
+      overhead += OVERHEAD_BYTES.nesting + (typeof step === "string" ? utf8Size(step) : 1);
   }
-  if (size > ITEM_BYTES_MAX) {
-    throw new UnfitItemError("Item size to update has exceeded the maximum allowed size");
-  }
+  if (size + (hasOverhead ? overhead : 0) > ITEM_BYTES_MAX) throw new UnfitItemError(UPDATE_TOO_LARGE);
 }
 
 function givenSize(value: UpdateValue): number {

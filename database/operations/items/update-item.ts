@@ -75,6 +75,7 @@ export function placeUpdate(
   { subject: key, bound }: CheckedWrite<Item>,
   context: RequestContext,
   services: Services,
+  { inTransaction = false } = {},
 ): PlacedWrite {
   const { clauses, condition, update } = bound;
 
@@ -85,7 +86,8 @@ export function placeUpdate(
   checkGivenIndexKeys(checked, update);
   refusePathsIntoKeys(checked, update?.paths);
   refusePathsIntoKeys(checked, condition?.paths);
-  if (request.UpdateExpression !== undefined && update !== undefined) checkStatementSize(update);
+  if (request.UpdateExpression !== undefined && update !== undefined)
+    checkStatementSize(update, !inTransaction);
 
   const command = {
     kind: "update",

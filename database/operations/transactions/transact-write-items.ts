@@ -229,7 +229,10 @@ export function checkAction(
   if (update !== undefined) {
     const request = requestOf(update, UPDATE);
     const checked = checkedUpdate(request);
-    return () => ({ ...placeUpdate(request, checked, context, services), isCheck: false });
+    return () => ({
+      ...placeUpdate(request, checked, context, services, { inTransaction: true }),
+      isCheck: false,
+    });
   }
   const request = requestOf((check ?? deletion)!, DELETE);
   const checked = checkedDelete(request);

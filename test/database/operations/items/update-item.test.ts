@@ -18,6 +18,27 @@ describe("UpdateItem", () => {
     expect(await stored()).toEqual({ ...Key, v: { N: "1" } });
   });
 
+  it.each([
+    ["SET v = :v", 409_577],
+    ["SET v = :v REMOVE r", 409_575],
+    ["SET v = :v, w = pk", 409_557],
+    ["SET m.v = :v", 409_572],
+  ])(
+    "counts %s as DynamoDB does, so that it takes a string of %i bytes",
+    async (UpdateExpression, length) => {
+      const set = (bytes: number) => ({
+        UpdateExpression,
+        ExpressionAttributeValues: { ":v": { S: "x".repeat(bytes) } },
+      });
+      await update({ UpdateExpression: "SET m = :m", ExpressionAttributeValues: { ":m": { M: {} } } });
+      await update(set(length));
+      await expect(update(set(length + 1))).rejects.toThrow("Item size to update has exceeded");
+      // A transaction counts only the item.
+      const Update = { TableName: "Things", Key, ...set(length + 1) };
+      await node.run("TransactWriteItems", { TransactItems: [{ Update }] });
+    },
+  );
+
   it("creates an item with only its key when there is nothing to update", async () => {
     await update({});
     expect(await stored()).toEqual(Key);
