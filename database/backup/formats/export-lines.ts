@@ -53,7 +53,7 @@ export function recordLine(format: ExportFormat, { second, keys, oldImage, newIm
 function ionStruct(item: Item): string {
   const fields = Object.entries(item).map(([name, value]) => {
     const isIdentifier = /^[A-Za-z_]\w*$/.test(name) && !ION_KEYWORDS.has(name);
-    return `${isIdentifier ? name : ionString(name)}:${ionValue(value)}`;
+    return `${isIdentifier ? name : ionSymbol(name)}:${ionValue(value)}`;
   });
   return `{${fields.join(",")}}`;
 }
@@ -73,6 +73,9 @@ function ionValue(value: AttributeValue): string {
 
 /** A JSON string is also an Ion string, unless it has a lone surrogate. That becomes U+FFFD, as it does in a key. */
 const ionString = (text: string): string => JSON.stringify(text.replace(/\p{Surrogate}/gu, "\ufffd"));
+
+/** Amazon's reader takes a field name such as `$10` for the id of a symbol, unless it is in single quotes. */
+const ionSymbol = (name: string): string => `'${ionString(name).slice(1, -1).replaceAll("'", "\\'")}'`;
 
 const ionBlob = (base64: string): string => `{{${base64}}}`;
 

@@ -94,6 +94,8 @@ export interface JobRequest<State> {
   readonly token: string | undefined;
   /** The request's parameters, which a repeated token must match. */
   readonly parameters: unknown;
+  /** Lets a repeated token get the earlier job although its parameters differ. */
+  readonly isRepeatOf?: (earlier: State) => boolean;
   /** See `RequestContext`. */
   readonly tenant?: string | undefined;
   /** A job that reads or writes items for a caller must have it (B27). */
@@ -178,6 +180,7 @@ export class BulkJobs<State> {
   async start({
     token: value,
     parameters,
+    isRepeatOf,
     tenant,
     request,
     prepare,
@@ -191,7 +194,7 @@ export class BulkJobs<State> {
     return await transact(group, CONFLICT_LIMIT, async () => {
       const running = this.#runningList();
       const all = this.#all();
-      const earlier = token && this.#withToken(all, token);
+      const earlier = token && this.#withToken(all, token, isRepeatOf);
       if (earlier !== undefined) return earlier;
       let prepared: Prepared<State>;
       try {
@@ -299,9 +302,10 @@ export class BulkJobs<State> {
   #withToken(
     all: readonly BulkJob<State>[],
     { value, digest }: NonNullable<BulkJob["token"]>,
+    isRepeatOf: JobRequest<State>["isRepeatOf"],
   ): BulkJob<State> | undefined {
     const job = all.find((one) => one.token?.value === value && !this.#endedBefore(one, TOKEN_MS));
-    if (job === undefined || job.token!.digest === digest) return job;
+    if (job === undefined || job.token!.digest === digest || isRepeatOf?.(job.state) === true) return job;
     const { conflict, name } = this.#kind;
     const kind = name.charAt(0).toUpperCase() + name.slice(1);
     throw new CoveyError(

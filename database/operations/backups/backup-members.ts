@@ -3,10 +3,12 @@ import { CoveyError, validationError } from "../../../core/errors.js";
 import { backupArn, backupNotFound, parseBackupArn } from "../../backup/records/backup-record.js";
 import { statusOf, type TableDefinition } from "../../tables/table-definition.js";
 import { tableArn } from "../../tables/table-description.js";
+import { invalid } from "../../validation/problems.js";
 import type { Shape } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
 import type { OperationPermission, Services } from "../operation.js";
 import type { Action } from "../permissions/table-permissions.js";
+import { rawList } from "../traits.js";
 
 const ARN_LENGTHS = { lengthMin: 37, lengthMax: 1024 };
 export const BACKUP_ARN: Shape = { kind: "string", required: true, ...ARN_LENGTHS };
@@ -21,6 +23,17 @@ export function checkArnLength(input: unknown, kind: "Backup" | "Export" | "Impo
   const arn = (input as Readonly<Record<string, unknown>> | null)?.[`${kind}Arn`] ?? "";
   if (typeof arn === "string" && (arn.length < ARN_LENGTHS.lengthMin || arn.length > ARN_LENGTHS.lengthMax))
     throw validationError(`Invalid ${kind} ARN`);
+}
+
+/** For `checkFirst`, so `indexes` may be anything. */
+export function refuseWarmThroughput(indexes: unknown, operation: string): void {
+  if (rawList(indexes).some((index) => index?.["WarmThroughput"]))
+    throw invalid(`WarmThroughput is not supported on Global Secondary Indexes via ${operation}`);
+}
+
+/** Throws ValidationException for a table's name in a member that takes only its ARN. */
+export function requireArn(text: string, member: string): void {
+  if (tableNameOf(text) === text) throw invalid(`${member} is not a valid ARN`);
 }
 
 /** Throws AccessDeniedException if the text is an ARN of another account. */

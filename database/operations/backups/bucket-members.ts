@@ -3,13 +3,13 @@ import { CoveyError, validationError } from "../../../core/errors.js";
 import { checkPrefix, type Bucket } from "../../../core/object-store.js";
 import type { BulkJob, JobRequest } from "../../jobs/bulk/bulk-jobs.js";
 import type { RequestContext } from "../../database.js";
-import type { Shape } from "../../validation/shape.js";
+import type { Shape, StringShape } from "../../validation/shape.js";
 import type { OperationPermission, Services } from "../operation.js";
 
 export const CLIENT_TOKEN: Shape = { kind: "string", pattern: "[^\\$]+", lengthMax: 1024 };
 export const S3_BUCKET: Shape = { kind: "string", required: true, lengthMax: 255 };
 export const S3_BUCKET_OWNER: Shape = { kind: "string", pattern: "[0-9]{12}" };
-export const S3_PREFIX: Shape = { kind: "string", lengthMax: 1024 };
+export const S3_PREFIX: StringShape = { kind: "string", lengthMax: 1024 };
 
 const PAGE_SIZE_MAX = 25;
 export const PAGE_SIZE: Shape = { kind: "integer", javaType: "Integer", min: 1, max: PAGE_SIZE_MAX };

@@ -8,7 +8,8 @@ import type { Operation } from "../operation.js";
 import { checkAccount, checkArnLength, isOwnArn } from "./backup-members.js";
 import { exportDescription } from "./export-description.js";
 
-const EXPORT_ARN = /^arn:aws[a-z-]*:dynamodb:[a-z0-9-]+:\d{12}:table\/([\w.-]{3,255})\/export\/([\w-]+)$/;
+const EXPORT_ARN =
+  /^arn:aws[a-z-]*:dynamodb:[a-z0-9-]+:\d{12}:table\/([\w.-]{3,255})\/export\/(\d{14}-[\da-fA-F]{8})$/;
 
 export const describeExport: Operation<{ readonly ExportArn: string }> = {
   name: "DescribeExport",

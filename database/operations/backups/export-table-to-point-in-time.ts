@@ -20,7 +20,7 @@ import { structure } from "../../validation/shape.js";
 import type { Operation, Services } from "../operation.js";
 import { permissionOn, targetOf } from "../permissions/table-permissions.js";
 import { checkArnScope } from "../resource-arn.js";
-import { activeTable, checkAccount, invalidRequest, requireRecovery } from "./backup-members.js";
+import { activeTable, checkAccount, invalidRequest, requireArn, requireRecovery } from "./backup-members.js";
 import {
   CLIENT_TOKEN,
   clientBucket,
@@ -75,7 +75,7 @@ export const exportTableToPointInTime: Operation<ExportRequest> = {
     ClientToken: CLIENT_TOKEN,
     S3Bucket: S3_BUCKET,
     S3BucketOwner: S3_BUCKET_OWNER,
-    S3Prefix: S3_PREFIX,
+    S3Prefix: { ...S3_PREFIX, lengthMin: 1 },
     S3SseAlgorithm: { kind: "string", values: ["AES256", "KMS"] },
     S3SseKmsKeyId: { kind: "unsupported", feature: "KMS keys for exports" },
     ExportFormat: { kind: "string", values: ["ION", "DYNAMODB_JSON"] },
@@ -94,6 +94,7 @@ export const exportTableToPointInTime: Operation<ExportRequest> = {
 
   async run(request, context, services) {
     checkAccount(request.TableArn, services);
+    requireArn(request.TableArn, "tableArn");
     checkArnScope(request.TableArn, this.name, services);
     if (request.TableArn.split("/").length > 2) throw invalidRequest("Table ARN is invalid.");
     checkTarget(request, services);

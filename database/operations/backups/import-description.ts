@@ -6,7 +6,8 @@ import type { DatabaseConfig } from "../../database-config.js";
 import { seconds, tableArn } from "../../tables/table-description.js";
 import { failureMembers } from "./bucket-members.js";
 
-const IMPORT_ARN = /^(arn:aws[a-z-]*:dynamodb:[a-z0-9-]+:\d{12}:table\/([\w.-]{3,255}))\/import\/([\w-]+)$/;
+const IMPORT_ARN =
+  /^(arn:aws[a-z-]*:dynamodb:[a-z0-9-]+:\d{12}:table\/([\w.-]{3,255}))\/import\/(\d{14}-[\da-fA-F]{8})$/;
 
 /** Throws ValidationException if the ARN is invalid. */
 export function parseImportArn(arn: string): { tableArn: string; tableName: string; id: string } {

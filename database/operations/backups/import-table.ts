@@ -10,6 +10,8 @@ import { structure } from "../../validation/shape.js";
 import * as tableMembers from "../../validation/table-members.js";
 import type { Operation, Services } from "../operation.js";
 import { newTable, type CreateTableRequest } from "../tables/create-table.js";
+import type { RawInput } from "../traits.js";
+import { refuseWarmThroughput } from "./backup-members.js";
 import {
   CLIENT_TOKEN,
   clientBucket,
@@ -79,6 +81,10 @@ export const importTable: Operation<ImportTableRequest> = {
       { required: true },
     ),
   }),
+  checkFirst(input) {
+    const table = (input as RawInput | null)?.["TableCreationParameters"] as RawInput | null | undefined;
+    refuseWarmThroughput(table?.["GlobalSecondaryIndexes"], "ImportTable");
+  },
 
   permissions: ({ TableCreationParameters: table, S3BucketSource: source }, services) => [
     { action: "dynamodb:ImportTable", resource: tableArn(services.config, table.TableName) },
@@ -92,6 +98,8 @@ export const importTable: Operation<ImportTableRequest> = {
     const job = await backup.imports.start({
       token: jobToken(token, context),
       parameters,
+      // DynamoDB compares nothing else.
+      isRepeatOf: ({ tableName }) => tableName === request.TableCreationParameters.TableName,
       ...startedBy(context, this.name, request),
       prepare: async () => {
         const table = await newTable(request.TableCreationParameters, services);

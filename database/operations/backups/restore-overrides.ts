@@ -1,12 +1,12 @@
 /** Checks the overrides of a restore against its source, with DynamoDB's messages. CreateTable's checks follow. */
+import { validationError } from "../../../core/errors.js";
 import type { BackedUpTable } from "../../backup/records/backup-record.js";
 import type { BillingMode } from "../../tables/table-definition.js";
 import type { GlobalIndexSpec, IndexSpec } from "../../validation/index-spec.js";
-import { invalid } from "../../validation/problems.js";
 import type { VectorIndexSpec } from "../../validation/vector-spec.js";
 import { refuseMissingName } from "../tables/create-table.js";
 import { creationRequest, type RestoreRequest } from "../tables/table-copy.js";
-import { invalidRequest } from "./backup-members.js";
+import { invalidRequest, refuseWarmThroughput } from "./backup-members.js";
 
 type AnyIndex = Omit<IndexSpec, "KeySchema"> & Partial<IndexSpec & VectorIndexSpec>;
 
@@ -23,8 +23,9 @@ export function checkRestoreFirst(input: unknown, operation: string): void {
     Record<string, unknown>
   >;
   refuseMissingName({ TableName: TargetTableName });
-  if (Array.isArray(indexes) && indexes.some((index: GlobalIndexSpec | null) => index?.WarmThroughput))
-    throw invalid(`WarmThroughput is not supported on Global Secondary Indexes via ${operation}`);
+  if (typeof TargetTableName === "string" && (TargetTableName.length < 3 || TargetTableName.length > 255))
+    throw validationError("TableName must be at least 3 characters long and at most 255 characters long");
+  refuseWarmThroughput(indexes, operation);
 }
 
 /** Throws ValidationException unless the overrides only leave indexes out, and set capacity that fits the billing mode. */

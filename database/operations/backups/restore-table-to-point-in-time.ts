@@ -9,7 +9,7 @@ import { permissionOn, targetOf } from "../permissions/table-permissions.js";
 import { checkArnScope } from "../resource-arn.js";
 import { refuseMissingName } from "../tables/create-table.js";
 import type { RestoreRequest } from "../tables/table-copy.js";
-import { activeTable, invalidRequest, requireRecovery } from "./backup-members.js";
+import { activeTable, invalidRequest, requireArn, requireRecovery } from "./backup-members.js";
 import { OVERRIDES, startRestore, targetPermissions } from "./restore-members.js";
 import { checkRestoreFirst } from "./restore-overrides.js";
 
@@ -80,6 +80,7 @@ function sourceOf({ SourceTableArn: arn, SourceTableName: name }: PointInTimeReq
   refuseMissingName({ TableName: arn ?? name });
   if (arn !== undefined && name !== undefined)
     throw invalidRequest("Must provide exactly one of: sourceTableArn, sourceTableName");
+  if (arn !== undefined) requireArn(arn, "sourceTableArn");
   return (arn ?? name)!;
 }
 

@@ -19,6 +19,7 @@ const OMITTED: ReadonlySet<string> = new Set([
   "LocalSecondaryIndexes",
   "GlobalSecondaryIndexes",
   "VectorIndexes",
+  "WarmThroughput",
 ]);
 
 export const deleteTable: Operation<{ readonly TableName: string }> = {

@@ -141,7 +141,7 @@ describe("a full export", () => {
         pk: { S: 'a"\n' },
         numbers,
         null: { NULL: true },
-        "a b": { M: { $10: { BOOL: true } } },
+        "a b": { M: { $10: { BOOL: true }, [`'"`]: { BOOL: false } } },
         b: { B: "AQ==" },
         ...sets,
       },
@@ -149,13 +149,15 @@ describe("a full export", () => {
     const { lines, files } = await exported(node, { ExportFormat: "ION" });
     expect(files[0].dataFileS3Key).toMatch(/\.ion\.gz$/);
     expect(lines).toEqual([
-      '$ion_1_0 {Item:{pk:"a\\"\\n",numbers:[103.,-6d2,0.,0.05],"null":null,"a b":{"$10":true},b:{{AQ==}},' +
+      `$ion_1_0 {Item:{pk:"a\\"\\n",numbers:[103.,-6d2,0.,0.05],'null':null,'a b':{'$10':true,'\\'\\"':false},b:{{AQ==}},` +
         'ss:$dynamodb_SS::["x"],ns:$dynamodb_NS::[1.5],bs:$dynamodb_BS::[{{AA==}}]}}',
     ]);
   });
 
   it.each(["DYNAMODB_JSON", "ION"])("in %s can be imported back without changes", async (format) => {
-    const samples = fc.sample(arbitraryItem, { numRuns: 150, seed: SEED });
+    const names = ["$10", "$0", "$ion_1_0", "'", "'''", "a'}", "\\", "{{", "/*", "a\nb"];
+    const samples = fc.sample(arbitraryItem, { numRuns: 149, seed: SEED });
+    samples.push(Object.fromEntries(names.map((name) => [name, { S: name }])));
     const node = await ArchivedNode.start(samples.map((sample, i) => ({ ...sample, pk: { S: String(i) } })));
     const { description } = await exported(node, { ExportFormat: format });
     const { ImportArn } = (

@@ -39,9 +39,10 @@ it.each([
       named(text),
       `Invalid ${kind} ARN`,
     ]),
-    ...(kind === "Backup"
-      ? [[named(arn.slice(0, -1)), "Invalid Request: BackupArn is not valid"] as const]
-      : []),
+    ...[arn.slice(0, -1), `${arn.slice(0, -1)}g`].map((text): Case => [
+      named(text),
+      kind === "Backup" ? "Invalid Request: BackupArn is not valid" : `Invalid ${kind} ARN`,
+    ]),
     [named(ofOtherAccount(arn)), "Access is denied", "AccessDeniedException"],
     [named(ofOtherRegion(arn)), /not found/, `${kind}NotFoundException`],
   ]);
@@ -80,6 +81,7 @@ it("point-in-time recovery needs one table, and one time in its window", async (
     [
       [{ SourceTableName: undefined }, NO_NAME],
       [{ TargetTableName: undefined }, NO_NAME],
+      [{ SourceTableName: undefined, SourceTableArn: TableName }, /sourceTableArn is not a valid ARN$/],
       [{ SourceTableArn: TableArn }, /Must provide exactly one of/],
       [{}, /Either one of RestoreDateTime or/],
       [{ RestoreDateTime: 1, UseLatestRestorableTime: true }, /Both RestoreDateTime and/],
@@ -212,12 +214,15 @@ it("an export needs a table and a past time, or a period of 15 minutes to 24 hou
     [{ ExportType: "INCREMENTAL_EXPORT" }, /Incremental Export Specification expected/],
     [{ TableArn: `${TableArn}/index/gsi` }, "Invalid Request: Table ARN is invalid."],
     [{ TableArn: `${TableArn}2` }, `Table not found: ${TableArn}2`, "TableNotFoundException"],
+    [{ TableArn: "QWERTY" }, /tableArn is not a valid ARN$/],
+    [{ TableArn: TableName }, /tableArn is not a valid ARN$/],
+    [{ S3Prefix: "" }, /'s3Prefix' failed to satisfy constraint/],
     [{ TableArn: ofOtherAccount(TableArn) }, "Access is denied", "AccessDeniedException"],
   ]);
   for (const seconds of [900, 86_400]) await node.run(EXPORT, { ...common, ...period(seconds) });
 });
 
-it("a ClientToken cannot be used again with other parameters, even after its job has failed", async () => {
+it("a ClientToken cannot be used again for another table or export, even after its job has failed", async () => {
   const node = await BackupNode.start();
   await node.enableRecovery();
   node.objects.missingBuckets.add("none");
@@ -228,6 +233,8 @@ it("a ClientToken cannot be used again with other parameters, even after its job
   await node.until(() => node.database.backup.imports.running().length === 0);
   const { ImportTableDescription } = await node.run("DescribeImport", { ImportArn });
   expect(ImportTableDescription.FailureMessage).toBe("The specified bucket does not exist");
+  const again = await node.run("ImportTable", { ...source, InputFormat: "ION", ...into("First") });
+  expect(again.ImportTableDescription).toMatchObject({ ImportArn, InputFormat: "CSV" });
   const conflict = "conflict: Duplicate request detected with conflicting parameters";
   await expectRefused(node, "ImportTable", source, [
     [into("Second"), `Import ${conflict}`, "ImportConflictException"],
@@ -236,5 +243,26 @@ it("a ClientToken cannot be used again with other parameters, even after its job
   await node.run(EXPORT, target);
   await expectRefused(node, EXPORT, target, [
     [{ S3Bucket: "out" }, `Export ${conflict}`, "ExportConflictException"],
+  ]);
+});
+
+it.each(["RestoreTableFromBackup", "RestoreTableToPointInTime"])(
+  "%s checks the length of the new name first",
+  async (operation) => {
+    const message = "TableName must be at least 3 characters long and at most 255 characters long";
+    const cases = ["", "xy", "x".repeat(256)].map((TargetTableName): Case => [{ TargetTableName }, message]);
+    await expectRefused(await BackupNode.start(), operation, {}, cases);
+  },
+);
+
+it("an import's index cannot have warm throughput", async () => {
+  const table = tableRequest("New", "p:S", { globalIndexes: ["gsi g:S - ALL"] });
+  const index = { ...globalIndex("gsi g:S - ALL").index, WarmThroughput: { ReadUnitsPerSecond: 20_000 } };
+  const source = { ClientToken: "a", S3BucketSource: { S3Bucket: "data" }, InputFormat: "CSV" };
+  await expectRefused(await BackupNode.start(), "ImportTable", source, [
+    [
+      { TableCreationParameters: { ...table, GlobalSecondaryIndexes: [index] } },
+      /WarmThroughput is not supported .* via ImportTable$/,
+    ],
   ]);
 });

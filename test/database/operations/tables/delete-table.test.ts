@@ -63,6 +63,7 @@ describe("DeleteTable", () => {
     expect(await rowsOf(id)).toBe(150);
     const { TableDescription } = await node.run("DeleteTable", { TableName });
     expect(TableDescription).toMatchObject({ TableName, TableStatus: "DELETING" });
+    expect(TableDescription).not.toHaveProperty("WarmThroughput");
     const put = { TableName, Item: { pk: { S: "late" }, sk: { S: "x" } } };
     expect((await node.error("PutItem", put)).code).toBe("ResourceNotFoundException");
     await node.database.stop();
