@@ -1,4 +1,5 @@
 import type { DatabaseConfig } from "../database-config.js";
+import { secondaryIndexesOf } from "../tables/derived-data.js";
 import type { Region } from "../tables/shared-record.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { tableArn } from "../tables/table-description.js";
@@ -8,6 +9,7 @@ import type { Regions } from "./regions.js";
 /** Returns the members that DescribeTable adds for a global table. */
 export function describeReplicas(regions: Regions, config: DatabaseConfig, table: TableDefinition): object {
   if (!isGlobal(table)) return {};
+  const indexes = secondaryIndexesOf(table).map(({ name }) => ({ IndexName: name }));
   return {
     GlobalTableVersion: "2019.11.21",
     DisassociationProtectionEnabled: table.derived.global.isProtected,
@@ -16,6 +18,7 @@ export function describeReplicas(regions: Regions, config: DatabaseConfig, table
       ReplicaArn: tableArn({ ...config, region: peer.name }, table.name),
       ReplicaStatus: replicaStatusOf(peer),
       ReplicaStatusDescription: problemWith(regions, table, peer),
+      ...(indexes.length > 0 && { GlobalSecondaryIndexes: indexes }),
     })),
   };
 }

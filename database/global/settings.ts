@@ -1,4 +1,4 @@
-/** The settings that all regions of a table share: TTL, the billing mode, capacity and global indexes (G17). */
+/** The settings that all regions of a table share: TTL, the billing mode, capacity, the class, encryption and global indexes (G17). */
 import { derivedDataOf, isVectorIndex, liveExpiry, type GlobalIndex } from "../tables/derived-data.js";
 import { checkRecordSize, increment, microsOf } from "../tables/shared-record.js";
 import { indexKeys, type TableDefinition, type TableProperties } from "../tables/table-definition.js";
@@ -8,6 +8,9 @@ import type { Regions } from "./regions.js";
 
 export const TTL_SETTING = "ttl";
 export const BILLING_SETTING = "billing";
+export const CLASS_SETTING = "class";
+/** `true` if the table is described with a KMS key. Each region has its own key. */
+export const ENCRYPTION_SETTING = "encryption";
 /** Followed by an index's name. Its value is the UpdateTable request that creates it, without capacity. */
 export const INDEX_SETTING = "index/";
 /** Followed by an index's name, or by nothing for the table. */
@@ -23,6 +26,8 @@ export function settingsOf(table: TableProperties): Settings {
     [TTL_SETTING, liveExpiry(derived)?.attribute],
     [BILLING_SETTING, table.billingMode],
     [CAPACITY_SETTING, capacityOf(table)],
+    [CLASS_SETTING, table.tableClass],
+    [ENCRYPTION_SETTING, table.describedEncryption?.isEnabled || undefined],
   ]);
   for (const index of derived.globalIndexes.filter(({ state }) => state !== "closing")) {
     const AttributeDefinitions = indexKeys(index).map(({ name, type }) => ({

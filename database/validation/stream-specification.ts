@@ -72,7 +72,7 @@ export function changedStream(
   const isEnabled = latest !== undefined && latest.disabledAtMs === undefined;
   if (view === undefined) {
     if (globalOf(table) !== undefined)
-      throw validationError(`The stream of a global table cannot be disabled: TableName: ${table.name}`);
+      throw invalid("Disabling Stream is not allowed for a Global Table replica.");
     if (isEnabled) return disableStream(derived, change);
     throw validationError(`Table has no stream to disable: TableName: ${table.name}`);
   }

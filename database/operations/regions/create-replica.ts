@@ -8,6 +8,7 @@ import {
   type GlobalTable,
 } from "../../global/global-table.js";
 import type { LinkMembers } from "../../global/links.js";
+import { ENCRYPTION_SETTING } from "../../global/settings.js";
 import { checkTimes, parseSharedRecord, senderOf, type SyncMembers } from "../../global/sync.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import { derivedDataOf } from "../../tables/derived-data.js";
@@ -25,6 +26,7 @@ import { NEW_TABLE_NAME } from "../../validation/table-members.js";
 import type { Operation } from "../operation.js";
 import { permissionOn, targetOf } from "../permissions/table-permissions.js";
 import { createTable, createWhenFree, newTable, type CreateTableRequest } from "../tables/create-table.js";
+import { replicaExists } from "../tables/replica-updates.js";
 import {
   fromRegion,
   LINK_MEMBERS,
@@ -89,14 +91,22 @@ export const createReplica: Operation<CreateReplicaRequest> = {
       return jsonResponse({ Record: existing.derived.global.shared });
     }
     if (existing !== undefined && statusOf(existing) !== "DELETING")
-      throw validationError(
-        `A table named ${request.TableName} already exists in this region: delete it first`,
-      );
+      throw replicaExists(request.TableName, `Delete the table in ${regions.options.region} first.`);
     for (const { name } of liveRegions(record)) regions.links.require(name);
 
     const tag = request.Tags?.find(turnsDictionaryOff);
     const { Tags: _others, ...definition } = request;
-    const table = await newTable({ ...definition, ...(tag && { Tags: [tag] }) }, services);
+    const isEncrypted = record.settings.some(
+      ({ name, value }) => name === ENCRYPTION_SETTING && value !== "",
+    );
+    const table = await newTable(
+      {
+        ...definition,
+        ...(tag && { Tags: [tag] }),
+        ...(isEncrypted && { SSESpecification: { Enabled: true } }),
+      },
+      services,
+    );
     const recovered = services.lastRecovery();
     const self = nextRegionId(table, recovered);
     const shared = mergeRecords(record, {

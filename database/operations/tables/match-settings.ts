@@ -7,7 +7,9 @@ import { printable } from "../../global/links.js";
 import {
   BILLING_SETTING,
   CAPACITY_SETTING,
+  CLASS_SETTING,
   differingSettings,
+  ENCRYPTION_SETTING,
   INDEX_SETTING,
   settingsOf,
   sharedSettingsOf,
@@ -79,16 +81,32 @@ function isCapacity(name: string): boolean {
 
 function stepFor(name: string, wanted: Settings, table: GlobalTable, services: Services): TableDefinition {
   if (isCapacity(name)) return withCapacity(table, wanted, services);
-  if (name !== TTL_SETTING && !name.startsWith(INDEX_SETTING)) throw validationError("it is unknown");
   const value = wanted.get(name) ?? "";
-  const changed =
-    name === TTL_SETTING
-      ? withExpiry(table, value)
-      : withIndex(table, name.slice(INDEX_SETTING.length), value, services);
+  const changed = withSetting(table, name, value, services);
   // A value that is written differently would never match, and be deleted and created again forever.
   const [before, after] = [settingsOf(table).get(name), settingsOf(changed).get(name)];
-  if (changed !== table && !before && after !== value) throw validationError("it is not in canonical form");
+  if (changed !== table && (!before || after) && after !== value)
+    throw validationError("it is not in canonical form");
   return changed;
+}
+
+function withSetting(table: GlobalTable, name: string, value: string, services: Services): TableDefinition {
+  if (name === TTL_SETTING) return withExpiry(table, value);
+  if (name === CLASS_SETTING)
+    return updated(table, { TableClass: parseFromRegion("class", z.string(), value) }, services);
+  if (name === ENCRYPTION_SETTING)
+    return updated(table, { SSESpecification: { Enabled: value !== "" } }, services);
+  if (name.startsWith(INDEX_SETTING))
+    return withIndex(table, name.slice(INDEX_SETTING.length), value, services);
+  throw validationError("it is unknown");
+}
+
+/** Applies members of UpdateTable that have not been checked yet. */
+function updated(table: GlobalTable, members: object, services: Services): TableDefinition {
+  const request = checkTypes(updateTable.shape, { ...members, TableName: table.name });
+  checkConstraints(updateTable.shape, request);
+  checkIndexUpdates(request);
+  return updatedTable(table, { ...request, TableName: table.name }, services);
 }
 
 function withExpiry(table: GlobalTable, value: string): TableDefinition {
@@ -111,19 +129,11 @@ function withIndex(
   services: Services,
 ): TableDefinition {
   if (table.derived.globalIndexes.some(({ state }) => state !== "active")) return table;
-  const update = (members: object): TableDefinition => {
-    const request = checkTypes(updateTable.shape, { ...members, TableName: table.name });
-    checkConstraints(updateTable.shape, request);
-    checkIndexUpdates(request);
-    return updatedTable(table, { ...request, TableName: table.name }, services);
-  };
   const index = globalIndexNamed(table, IndexName);
-  if (index !== undefined)
-    return update({
-      [isVectorIndex(index) ? "VectorIndexUpdates" : "GlobalSecondaryIndexUpdates"]: [
-        { Delete: { IndexName } },
-      ],
-    });
+  if (index !== undefined) {
+    const member = isVectorIndex(index) ? "VectorIndexUpdates" : "GlobalSecondaryIndexUpdates";
+    return updated(table, { [member]: [{ Delete: { IndexName } }] }, services);
+  }
 
   const members = parseFromRegion("index", indexSchema, value);
   // The next step gives the index its own capacity.
@@ -134,7 +144,7 @@ function withIndex(
       ReadCapacityUnits: table.throughput.readUnits,
       WriteCapacityUnits: table.throughput.writeUnits,
     };
-  return update(members);
+  return updated(table, members, services);
 }
 
 /** Concurrent changes can pair a billing mode with another mode's capacity. The mode then decides, in the same way everywhere. */

@@ -25,7 +25,7 @@ import {
   type SharedRecord,
 } from "../../tables/shared-record.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
-import { BOOLEAN } from "../../validation/members.js";
+import { BOOLEAN, INDEX_NAME } from "../../validation/members.js";
 import { structure, type Shape } from "../../validation/shape.js";
 import { changedStream } from "../../validation/stream-specification.js";
 import { refuseIfBulkLoading } from "./bulk-loading.js";
@@ -41,6 +41,7 @@ export interface ReplicaUpdates {
   readonly TableName: string;
   readonly ReplicaUpdates?: readonly {
     readonly Create?: Action;
+    readonly Update?: Action;
     readonly Delete?: Action;
     readonly Disassociate?: Action;
   }[];
@@ -50,21 +51,34 @@ export interface ReplicaUpdates {
 
 const REGION: Shape = { kind: "string", required: true, lengthMin: 1, lengthMax: 64 };
 const OVERRIDE: Shape = { kind: "unsupported", feature: "Settings for single replicas" };
+const CAPACITY_OVERRIDES = { ProvisionedThroughputOverride: OVERRIDE, OnDemandThroughputOverride: OVERRIDE };
+/** An index that is named without an override changes nothing. As in DynamoDB, it need not exist. */
+const REPLICA: Readonly<Record<string, Shape>> = {
+  RegionName: REGION,
+  KMSMasterKeyId: OVERRIDE,
+  ...CAPACITY_OVERRIDES,
+  GlobalSecondaryIndexes: {
+    kind: "list",
+    lengthMin: 1,
+    of: structure("ReplicaGlobalSecondaryIndex", {
+      IndexName: { ...INDEX_NAME, required: true },
+      ...CAPACITY_OVERRIDES,
+    }),
+  },
+  TableClassOverride: OVERRIDE,
+};
+/** Deployment tools match on these words, as on those of `replicaExists`. */
+const NO_ACTIONS = "There are no actions specified in the Replica Update Action of the request.";
+const NOT_A_REPLICA =
+  "Update global table operation failed because one or more replicas were not part of the global table.";
 
 export const REPLICA_UPDATE_MEMBERS: Readonly<Record<string, Shape>> = {
   ReplicaUpdates: {
     kind: "list",
     lengthMin: 1,
     of: structure("ReplicationGroupUpdate", {
-      Create: structure("CreateReplicationGroupMemberAction", {
-        RegionName: REGION,
-        KMSMasterKeyId: OVERRIDE,
-        ProvisionedThroughputOverride: OVERRIDE,
-        OnDemandThroughputOverride: OVERRIDE,
-        GlobalSecondaryIndexes: OVERRIDE,
-        TableClassOverride: OVERRIDE,
-      }),
-      Update: OVERRIDE,
+      Create: structure("CreateReplicationGroupMemberAction", REPLICA),
+      Update: structure("UpdateReplicationGroupMemberAction", REPLICA),
       Delete: structure("DeleteReplicationGroupMemberAction", { RegionName: REGION }),
       Disassociate: structure("DisassociateReplicationGroupMemberAction", {
         RegionName: REGION,
@@ -114,7 +128,7 @@ export async function updateReplicas(
   services: Services,
 ): Promise<TableDefinition> {
   checkRequest(request, changes);
-  const { Create, Delete, Disassociate } = request.ReplicaUpdates?.[0] ?? {};
+  const { Create, Update, Delete, Disassociate } = request.ReplicaUpdates?.[0] ?? {};
   const change = async (changed: (table: TableDefinition) => TableDefinition): Promise<TableDefinition> =>
     (await services.tables.change(request.TableName, ({ table }) => changed(table), context)).table;
   const own = services.regions.options.region;
@@ -133,6 +147,13 @@ export async function updateReplicas(
   if (Delete !== undefined)
     return await deleteReplica(await change((table) => table), Delete.RegionName, services);
   return await change((table) => {
+    // Terraform sends this if a Create finds a table. It takes the first error for success, and retries for long after `deleteReplica`'s.
+    if (Update !== undefined)
+      throw validationError(
+        peersOf(table).some(({ name }) => name === Update.RegionName)
+          ? NO_ACTIONS
+          : `${NOT_A_REPLICA} If a table of this name is in the way in ${Update.RegionName}, delete it first.`,
+      );
     if (!isGlobal(table)) throw validationError(`Table ${table.name} is not a global table`);
     if (Disassociate === undefined)
       return withGlobal(table, { isProtected: request.DisassociationProtectionEnabled! });
@@ -158,10 +179,9 @@ function checkRequest(
     throw validationError(
       "ReplicaUpdates and DisassociationProtectionEnabled cannot be combined with any other change",
     );
-  if (
-    updates !== undefined &&
-    (updates.length > 1 || Object.values(updates[0]!).filter(Boolean).length !== 1)
-  )
+  const actions = updates?.flatMap((update) => Object.values(update).filter(Boolean));
+  if (actions?.length === 0) throw validationError(NO_ACTIONS);
+  if (updates !== undefined && (updates.length > 1 || actions!.length > 1))
     throw validationError(
       "ReplicaUpdates must have exactly one action: replicas are created and deleted one at a time",
     );
@@ -181,7 +201,7 @@ async function createReplica(
   if (leaving !== undefined || selfOf(planned).state === "removed" || (isGlobal(table) && peers.length === 0))
     throw stillLeaving(table);
   if (peers.some(({ name }) => name === region))
-    throw validationError(`A replica of ${table.name} already exists in ${region}`);
+    throw replicaExists(table.name, `It has a replica in ${region}.`);
   if (peers.length + 1 >= REGIONS_MAX)
     throw new CoveyError("LimitExceededException", `A global table can have at most ${REGIONS_MAX} regions`);
   if (gaps.length > 0) throw validationError(describeGap(regionWithId(shared, gaps[0]!)!, selfOf(planned)));
@@ -238,12 +258,18 @@ async function deleteReplica(
   const peer = peersOf(table).find(({ name }) => name === region);
   if (!isGlobal(table) || peer === undefined)
     throw validationError(
-      `Replica specified in the Replica Update or Replica Delete action of the request was not found: ${region}`,
+      `${NOT_A_REPLICA} Replica specified in the Replica Update or Replica Delete action of the request was not found: ${region}`,
     );
   await forward(regions, table, peer, "DeleteTable", {});
   const deleting = (now: GlobalTable): GlobalTable =>
     withRecord(now, { regions: [{ ...peer, state: "deleting" }] });
   return (await unlessStale(regions.change(table, deleting))) ?? deleting(table);
+}
+
+export function replicaExists(name: string, detail: string): CoveyError {
+  return validationError(
+    `Failed to create the new replica of ${name} because one or more replicas already existed as tables. ${detail}`,
+  );
 }
 
 function stillLeaving({ name }: TableDefinition): CoveyError {

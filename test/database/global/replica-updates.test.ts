@@ -17,19 +17,44 @@ import {
 import { createTable } from "../../support/tables.js";
 
 const CREATE = replicaUpdate("Create", EU);
+const EXISTS = "because one or more replicas already existed as tables";
+const withIndexes = (...GlobalSecondaryIndexes: object[]) => ({
+  TableName,
+  ReplicaUpdates: [{ Create: { RegionName: EU, GlobalSecondaryIndexes } }],
+});
 
 it.each([
   ["the local region", replicaUpdate("Create", US), "local region"],
   ["deleting the local region", replicaUpdate("Delete", US), "local region"],
   ["a region without a link", replicaUpdate("Create", ASIA), "covey region link"],
-  ["deleting a replica that does not exist", replicaUpdate("Delete", EU), "not found"],
+  [
+    "deleting a replica that does not exist",
+    replicaUpdate("Delete", EU),
+    "were not part of the global table.*request was not found",
+  ],
+  // Terraform would retry for half an hour after the words of a deletion.
+  [
+    "updating a replica that does not exist",
+    replicaUpdate("Update", EU),
+    "were not part of the global table(?!.*was not found)",
+  ],
   ["disassociating another region", replicaUpdate("Disassociate", EU), "send the request to"],
   ["disassociating an ordinary table", replicaUpdate("Disassociate", US), "not a global table"],
   ["strong consistency", { ...CREATE, MultiRegionConsistency: "STRONG" }, "STRONG is not supported"],
   ["a consistency without a replica", { MultiRegionConsistency: "EVENTUAL" }, "only be specified"],
   ["a replica with another change", { ...CREATE, DeletionProtectionEnabled: true }, "cannot be combined"],
   ["two replicas", { ReplicaUpdates: [...CREATE.ReplicaUpdates, ...CREATE.ReplicaUpdates] }, "one at a time"],
-  ["an update without an action", { ReplicaUpdates: [{ Create: null }] }, "exactly one action"],
+  ["an update without an action", { ReplicaUpdates: [{ Create: null }] }, "There are no actions specified"],
+  [
+    "two actions in one update",
+    { ReplicaUpdates: [{ Create: { RegionName: EU }, Delete: { RegionName: EU } }] },
+    "exactly one action",
+  ],
+  [
+    "an override for an index",
+    withIndexes({ IndexName: "byName", OnDemandThroughputOverride: {} }),
+    "not supported",
+  ],
 ])("UpdateTable refuses %s, and changes nothing", async (_what, request, reason) => {
   const regions = await withTable();
   const before = tableIn(regions, US);
@@ -44,7 +69,7 @@ it("both tables stay as they are if the other region has one of that name", asyn
   const regions = await withTable();
   await createTable(regions.node(EU), TableName, "p:S");
   await expect(regions.run(US, "UpdateTable", CREATE)).rejects.toThrow(
-    `${EU}: A table named Things already exists`,
+    `${EXISTS}. Delete the table in ${EU} first.`,
   );
   for (const region of [US, EU]) expect(tableIn(regions, region)).toMatchObject({ revision: 1 });
 });
@@ -71,10 +96,43 @@ it("a global table describes its other region, and refuses a second replica ther
     StreamSpecification: { StreamViewType: "NEW_AND_OLD_IMAGES" },
     Replicas: [{ RegionName: EU, ReplicaStatus: "ACTIVE" }],
   });
-  await expect(regions.run(US, "UpdateTable", CREATE)).rejects.toThrow("already exists");
+  await expect(regions.run(US, "UpdateTable", CREATE)).rejects.toThrow(EXISTS);
+  await expect(regions.run(US, "UpdateTable", replicaUpdate("Update", EU))).rejects.toThrow(
+    "There are no actions specified in the Replica Update Action of the request.",
+  );
   await expect(
     regions.run(EU, "UpdateTable", { TableName, StreamSpecification: { StreamEnabled: false } }),
-  ).rejects.toThrow("cannot be disabled");
+  ).rejects.toThrow("Disabling Stream is not allowed for a Global Table replica.");
+});
+
+it("a replica's indexes may be named without overrides, and are described", async () => {
+  const regions = await withTable();
+  await createTable(regions.node(US), "Indexed", "p:S", { globalIndexes: ["byName name:S - ALL"] });
+  const request = { ...withIndexes({ IndexName: "byName" }), TableName: "Indexed" };
+  expect((await regions.run(US, "UpdateTable", request)).TableDescription.Replicas).toMatchObject([
+    { RegionName: EU, GlobalSecondaryIndexes: [{ IndexName: "byName" }] },
+  ]);
+});
+
+it("the class and the encryption of a table change in every region, and a new replica gets them (G17)", async () => {
+  const regions = await withReplica([EU, ASIA]);
+  const described = (...names: string[]) =>
+    Promise.all(
+      names.map(async (region) => {
+        const { Table } = await regions.run(region, "DescribeTable", { TableName });
+        return `${Table.TableClassSummary?.TableClass} ${Table.SSEDescription?.KMSMasterKeyArn.split(":")[3]}`;
+      }),
+    );
+  const change = async (region: string, TableClass: string, Enabled: boolean) => {
+    await regions.run(region, "UpdateTable", { TableName, TableClass, SSESpecification: { Enabled } });
+    await runFor(regions.clock, 30_000);
+  };
+  await change(EU, "STANDARD_INFREQUENT_ACCESS", true);
+  await regions.addReplica(TableName, US, ASIA);
+  const all = [US, EU, ASIA];
+  expect(await described(...all)).toEqual(all.map((region) => `STANDARD_INFREQUENT_ACCESS ${region}`));
+  await change(ASIA, "STANDARD", false);
+  expect(await described(...all)).toEqual(all.map(() => "STANDARD undefined"));
 });
 
 it("a new region must be linked with every region of the table", async () => {

@@ -8,7 +8,7 @@ export const [US, EU, ASIA] = ["us-east-1", "eu-west-1", "ap-south-1"];
 export const TableName = "Things";
 export const Item = { p: { S: "a" } };
 
-export function replicaUpdate(action: "Create" | "Delete" | "Disassociate", RegionName: string) {
+export function replicaUpdate(action: "Create" | "Update" | "Delete" | "Disassociate", RegionName: string) {
   return {
     TableName,
     ReplicaUpdates: [{ [action]: { RegionName, DisassociationMode: "WAIT_FOR_REPLICATION" } }],
