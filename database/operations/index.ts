@@ -28,6 +28,7 @@ import { describeContinuousBackups } from "./backups/describe-continuous-backups
 import { describeEndpoints } from "./tables/describe-endpoints.js";
 import { describeExport } from "./backups/describe-export.js";
 import { describeImport } from "./backups/describe-import.js";
+import { describeKey } from "./tables/describe-key.js";
 import { describeLimits } from "./tables/describe-limits.js";
 import { describeStream } from "./streams/describe-stream.js";
 import { describeTable } from "./tables/describe-table.js";
@@ -122,7 +123,7 @@ export const OPERATIONS: readonly Operation[] = [
   ...ABSENT_FEATURE_OPERATIONS,
 ];
 
-/** The operations that other regions call. They are served only over HTTP. */
+/** The operations that other regions call. */
 export const REGION_OPERATIONS: readonly Operation[] = [
   checkLink,
   createReplica,
@@ -131,8 +132,11 @@ export const REGION_OPERATIONS: readonly Operation[] = [
   syncReplica,
 ];
 
+/** The operations of other APIs than DynamoDB's. They are served only over HTTP. */
+export const HTTP_ONLY_OPERATIONS: readonly Operation[] = [...REGION_OPERATIONS, describeKey];
+
 const BY_NAME: ReadonlyMap<string, Operation> = new Map(
-  [...OPERATIONS, ...REGION_OPERATIONS].map((operation) => [operation.name, operation]),
+  [...OPERATIONS, ...HTTP_ONLY_OPERATIONS].map((operation) => [operation.name, operation]),
 );
 
 /** Returns the operation with this name, or undefined if there is none. */

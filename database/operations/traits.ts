@@ -16,12 +16,14 @@ export type AuditedMembers = Readonly<Record<string, string>>;
 
 /** The API between the regions of global tables. */
 export const REGIONS_API = "CoveyRegions";
+/** The name of KMS in `X-Amz-Target`. */
+export const KMS_API = "TrentService";
 
 export interface OperationTraits {
   /** The operation's DynamoDB name. */
   readonly name: string;
   /** The API that the operation belongs to. */
-  readonly api: "DynamoDB" | "DynamoDBStreams" | typeof REGIONS_API;
+  readonly api: "DynamoDB" | "DynamoDBStreams" | typeof REGIONS_API | typeof KMS_API;
   /**
    * The operation's effect, or a function that computes it from the request. The function may return `read` only if the
    * request cannot change anything.

@@ -26,7 +26,7 @@ import {
 } from "./table-definition.js";
 
 /** Stands for the key that AWS manages. No KMS has it: the cluster keeps the real keys. */
-const MANAGED_KEY_ID = "00000000-0000-0000-0000-000000000000";
+export const MANAGED_KEY_ID = "00000000-0000-0000-0000-000000000000";
 
 export function tableArn(config: DatabaseConfig, name: string): string {
   return `arn:aws:dynamodb:${config.region}:${config.accountId}:table/${name}`;
@@ -146,7 +146,7 @@ export function isManagedKey(config: DatabaseConfig, id: string): boolean {
 }
 
 /** Converts a key id, alias or ARN to an ARN. There is no KMS to resolve an alias, so it gets its own ARN. */
-function kmsKeyArn({ region, accountId }: DatabaseConfig, id: string): string {
+export function kmsKeyArn({ region, accountId }: DatabaseConfig, id: string): string {
   if (id.startsWith("arn:")) return id;
   return `arn:aws:kms:${region}:${accountId}:${id.startsWith("alias/") ? id : `key/${id}`}`;
 }

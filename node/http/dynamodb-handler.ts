@@ -45,7 +45,7 @@ import { deliverResponse } from "./response-delivery.js";
 import { ResponseDate } from "./response-date.js";
 import type { HttpResponse, Reply } from "./response.js";
 import { SdkAttempts, type SdkAttempt } from "./sdk-attempts.js";
-import { Targets, unknownTargetMessage, type Target } from "./targets.js";
+import { DYNAMODB, Targets, unknownTargetMessage, type Target } from "./targets.js";
 
 export interface HandlerOptions {
   readonly database: Pick<Database, "operations" | "execute">;
@@ -120,7 +120,6 @@ interface Exchange {
 
 /** Some SDKs add a slash to the path of their endpoint, and a signature may follow as a query. */
 const ALL_REGIONS = new RegExp(`^${ALL_REGIONS_PATH}/?(\\?|$)`);
-const DYNAMODB = ["dynamodb"];
 const IAM_AND_STS = ["iam", "sts"];
 const NO_HEADERS: readonly string[] = [];
 const NO_BODY = new Uint8Array(0);
@@ -230,7 +229,7 @@ export class DynamoDbHandler {
       const refusal = this.#refusal(headers, post);
       if (refusal !== undefined) throw refusal;
       const { requestBytesMax } = this.#options.limits;
-      const head = gate && headOf(exchange);
+      const head = gate && headOf(exchange, target);
       const checked = head && gate.check(head);
       const claim = checked instanceof Promise ? await checked : checked;
       const read = post.readBody(requests);
@@ -483,9 +482,12 @@ function unknownTarget({ target }: RequestHeaders): CoveyError {
   return new CoveyError("UnknownOperationException", unknownTargetMessage(target));
 }
 
-function headOf({ post, operation: name = "unknown", iam, requestId }: Exchange): GateRequest {
+function headOf(
+  { post, operation: name = "unknown", iam, requestId }: Exchange,
+  target: Target | undefined,
+): GateRequest {
   const { url, headers, connection } = post;
-  const services = iam === undefined ? DYNAMODB : IAM_AND_STS;
+  const services = iam === undefined ? (target?.services ?? DYNAMODB) : IAM_AND_STS;
   return { method: "POST", url, rawHeaders: headers.raw, services, connection, name, requestId };
 }
 

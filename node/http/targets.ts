@@ -3,12 +3,13 @@
  * implements are included. An unimplemented operation gets DynamoDB's UnknownOperationException, with an explanatory
  * message added.
  */
-import { operationNamed, REGION_OPERATIONS } from "../../database/operations/index.js";
+import { HTTP_ONLY_OPERATIONS, operationNamed } from "../../database/operations/index.js";
 import { refusalMessage } from "../../database/operations/refusals.js";
-import { REGIONS_API } from "../../database/operations/traits.js";
+import { KMS_API, REGIONS_API } from "../../database/operations/traits.js";
 import { REGIONS_PROTOCOL, type RequestMetrics, type RequestRecorder } from "../metrics/request-metrics.js";
 
 export const API_VERSION = "20120810";
+export const DYNAMODB: readonly string[] = ["dynamodb"];
 const DATABASE_PREFIX = `DynamoDB_${API_VERSION}.`;
 
 /** Metrics label for requests with no known operation. */
@@ -16,6 +17,8 @@ const UNKNOWN = "unknown";
 
 export interface Target {
   readonly operation: string;
+  /** The services that a request may be signed for. */
+  readonly services: readonly string[];
   readonly hasResponseBody: boolean;
   /** True if the region that a request is signed for matters (G19). */
   readonly concernsReplica: boolean;
@@ -27,17 +30,19 @@ export class Targets {
   readonly unknown: RequestRecorder;
 
   constructor(operations: ReadonlySet<string>, metrics: RequestMetrics) {
-    for (const operation of [...operations, ...REGION_OPERATIONS.map(({ name }) => name)]) {
+    for (const operation of [...operations, ...HTTP_ONLY_OPERATIONS.map(({ name }) => name)]) {
       const {
         api,
         hasResponseBody,
         isForwarded = false,
         changesReplica = false,
       } = operationNamed(operation)!;
-      this.#byHeader.set(`${api}_${API_VERSION}.${operation}`, {
+      const isKms = api === KMS_API;
+      this.#byHeader.set(`${isKms ? api : `${api}_${API_VERSION}`}.${operation}`, {
         operation,
+        services: isKms ? ["kms"] : DYNAMODB,
         hasResponseBody,
-        concernsReplica: isForwarded || changesReplica,
+        concernsReplica: isForwarded || changesReplica || isKms,
         recorder: metrics.recorder(api === REGIONS_API ? REGIONS_PROTOCOL : "dynamodb", operation),
       });
     }

@@ -3,7 +3,7 @@ import { DynamoDB, type CreateTableInput } from "@aws-sdk/client-dynamodb";
 import { IAM } from "@aws-sdk/client-iam";
 import { STS, type AssumeRoleRequest } from "@aws-sdk/client-sts";
 import { execFile } from "node:child_process";
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -22,7 +22,9 @@ import { tableRequest } from "../support/tables.js";
 const TESTING = pathToFileURL(join(REPOSITORY, "dist/cli/testing/index.js")).href;
 const { startCovey } = (await import(TESTING)) as typeof testing;
 
-const [PROVIDER, COMMANDS, GLOBAL_TABLE] = blocksOf("docs/terraform.md").map(({ text }) => text);
+const [PROVIDER, COMMANDS, GLOBAL_TABLE, TABLE_REPLICA] = blocksOf("docs/terraform.md").map(
+  ({ text }) => text,
+);
 const REGION = "eu-west-1";
 const REPLICA_REGION = "us-east-1";
 const TableName = "orders";
@@ -53,6 +55,82 @@ resource "aws_dynamodb_contributor_insights" "index" {
   mode       = var.mode
 }
 `;
+/** The resources and data sources that no other test has. */
+const OTHERS = `
+variable "word" { default = "one" }
+variable "projection" { default = "KEYS_ONLY" }
+resource "aws_dynamodb_table" "orders" {
+  name         = "orders"
+  billing_mode = "PAY_PER_REQUEST"
+  hash_key     = "id"
+  attribute {
+    name = "id"
+    type = "S"
+  }
+  point_in_time_recovery { enabled = true }
+  server_side_encryption { enabled = true }
+  lifecycle { ignore_changes = [tags, tags_all, attribute, global_secondary_index] }
+}
+resource "aws_dynamodb_global_secondary_index" "by_word" {
+  table_name = aws_dynamodb_table.orders.name
+  index_name = "by_word"
+  key_schema {
+    attribute_name = "word"
+    attribute_type = "S"
+    key_type       = "HASH"
+  }
+  projection { projection_type = var.projection }
+}
+resource "aws_dynamodb_table_item" "first" {
+  table_name = aws_dynamodb_table.orders.name
+  hash_key   = "id"
+  item       = jsonencode({ id = { S = "first" }, word = { S = var.word } })
+}
+resource "aws_dynamodb_tag" "word" {
+  resource_arn = aws_dynamodb_table.orders.arn
+  key          = "word"
+  value        = var.word
+}
+resource "aws_dynamodb_resource_policy" "orders" {
+  resource_arn = aws_dynamodb_table.orders.arn
+  policy = jsonencode({
+    Version = "2012-10-17"
+    Statement = [{
+      Sid       = var.word
+      Effect    = "Allow"
+      Principal = { AWS = "arn:aws:iam::000000000000:root" }
+      Action    = "dynamodb:GetItem"
+      Resource  = aws_dynamodb_table.orders.arn
+    }]
+  })
+}
+resource "aws_dynamodb_table_export" "orders" {
+  table_arn  = aws_dynamodb_table.orders.arn
+  s3_bucket  = "exports"
+  s3_prefix  = var.word
+  depends_on = [aws_dynamodb_table_item.first]
+}
+data "aws_dynamodb_table" "orders" {
+  name = aws_dynamodb_table.orders.id
+}
+data "aws_dynamodb_table_item" "first" {
+  table_name = "orders"
+  key        = jsonencode({ id = { S = "first" } })
+  depends_on = [aws_dynamodb_table_item.first]
+}
+data "aws_dynamodb_tables" "all" {
+  depends_on = [aws_dynamodb_table.orders]
+}
+data "aws_dynamodb_backups" "all" {}
+output "found" {
+  value = join(" ", concat(data.aws_dynamodb_tables.all.names, [
+    data.aws_dynamodb_table.orders.hash_key,
+    jsondecode(data.aws_dynamodb_table_item.first.item).word.S,
+    aws_dynamodb_table_export.orders.item_count,
+    length(coalesce(data.aws_dynamodb_backups.all.backup_summaries, [])),
+  ]))
+}
+`;
 
 type SdkConfig = ReturnType<LocalNodes["sdkConfig"]>;
 /** Runs an OpenTofu command and returns its output. Rejects, with the output, unless it exits with 0. */
@@ -61,7 +139,27 @@ type Tofu = (...args: string[]) => Promise<string>;
 interface Workspace {
   readonly tofu: Tofu;
   readonly write: (name: string, text: string) => void;
+  /** Applies the configuration, and checks that the next plan is empty. */
+  readonly apply: Tofu;
+  /** Forgets the state, and imports all its resources again. Arguments that exist only in the state count as changes. */
+  readonly reimport: (...args: string[]) => Promise<void>;
 }
+
+interface State {
+  readonly resources: {
+    readonly mode: string;
+    readonly type: string;
+    readonly name: string;
+    readonly instances: { readonly attributes: Record<string, string> }[];
+  }[];
+}
+
+/** The attributes and separators of an id to import by, where that is not the attribute `id`. */
+const IMPORT_IDS: Readonly<Record<string, readonly string[]>> = {
+  aws_iam_role_policy_attachment: ["role", "/", "policy_arn"],
+  aws_dynamodb_global_secondary_index: ["table_name", ",", "index_name"],
+  aws_dynamodb_resource_policy: ["resource_arn"],
+};
 
 /** Copies the example and `files` into a temporary folder. */
 function workspace(files: Record<string, string>, environment: Record<string, string>): Workspace {
@@ -74,20 +172,44 @@ function workspace(files: Record<string, string>, environment: Record<string, st
   for (const [name, text] of Object.entries({ ...files, ".tofurc": override })) write(name, text);
   const env = { PATH: process.env["PATH"], HOME: cwd, TMPDIR: cwd, ...environment };
   const tofu: Tofu = async (...args) => {
-    const { stdout } = await promisify(execFile)("tofu", [...args, "-no-color", "-input=false"], {
+    const flags = args[0] === "providers" ? [] : ["-no-color", "-input=false"];
+    const { stdout } = await promisify(execFile)("tofu", [...args, ...flags], {
       cwd,
       env,
+      maxBuffer: 2 ** 28,
     }).catch((cause: Error & { stdout: string }) => {
       throw new Error(`${cause.message}\n${cause.stdout}`, { cause });
     });
     return stdout;
   };
-  return { tofu, write };
+  const apply = async (...args: string[]) => {
+    const output = await tofu("apply", "-auto-approve", ...args);
+    expect(await tofu("plan", "-detailed-exitcode", ...args)).toContain("No changes.");
+    return output;
+  };
+  const reimport = async (...args: string[]) => {
+    const state = join(cwd, "terraform.tfstate");
+    const resources = (JSON.parse(readFileSync(state, "utf8")) as State).resources.filter(
+      ({ mode }) => mode === "managed",
+    );
+    const blocks = resources.map(({ type, name, instances: [instance] }) => {
+      const id = (IMPORT_IDS[type] ?? ["id"]).map((part) => instance!.attributes[part] ?? part).join("");
+      return `import {\n to = ${type}.${name}\n id = ${JSON.stringify(id)}\n}\n`;
+    });
+    rmSync(state);
+    write("imports.tf", blocks.join(""));
+    expect(await apply(...args)).toMatch(
+      new RegExp(`${resources.length} imported, 0 added, \\d changed, 0 destroyed`),
+    );
+    rmSync(join(cwd, "imports.tf"));
+  };
+  return { tofu, write, apply, reimport };
 }
 
 async function startSecured(region: string): Promise<LocalNodes> {
   const store = mkdtempSync(join(tmpdir(), "covey-store-"));
   onTestFinished(() => rmSync(store, { recursive: true }));
+  mkdirSync(join(store, "exports"));
   const environment = { COVEY_REGION: region, COVEY_ACCEPT_KMS_KEYS: "true", COVEY_OBJECT_STORE: store };
   const nodes = await LocalNodes.start({ security: "full", environment });
   onTestFinished(() => nodes.remove());
@@ -100,7 +222,11 @@ function securedWorkspace(nodes: LocalNodes): Workspace {
   const { ca, credentials } = nodes;
   return workspace(
     { "provider.tf": providerFor(nodes), "ca.pem": ca },
-    { AWS_ACCESS_KEY_ID: credentials.accessKeyId, AWS_SECRET_ACCESS_KEY: credentials.secretAccessKey },
+    {
+      AWS_ACCESS_KEY_ID: credentials.accessKeyId,
+      AWS_SECRET_ACCESS_KEY: credentials.secretAccessKey,
+      TF_AWS_EXPERIMENT_dynamodb_global_secondary_index: "1",
+    },
   );
 }
 
@@ -119,7 +245,7 @@ function closing<T extends { destroy(): void }>(client: T): T {
 
 /** Creates, updates and destroys the example. `whileCreated` runs before it is destroyed. */
 async function lifecycle(
-  { tofu }: Workspace,
+  { tofu, reimport }: Workspace,
   config: Partial<SdkConfig>,
   whileCreated?: () => Promise<void>,
 ) {
@@ -160,6 +286,7 @@ async function lifecycle(
   expect(await recovery()).toEqual({ PointInTimeRecoveryStatus: "DISABLED" });
   expect(await tofu("plan", "-detailed-exitcode", ...CHANGES)).toContain("No changes.");
 
+  await reimport(...CHANGES);
   await whileCreated?.();
 
   expect(await tofu("destroy", "-auto-approve", ...CHANGES)).toContain("7 destroyed");
@@ -213,6 +340,26 @@ async function replicaIn(nodes: LocalNodes) {
   };
 }
 
+/** Links two clusters. `writeProviders` takes the provider block `plain` or `forwarding`, and adds one for the second region. */
+async function linkedWorkspace() {
+  const [own, other] = [await startSecured(REGION), await startSecured(REPLICA_REGION)];
+  const shell = new Shell(own.http[0]!);
+  onTestFinished(() => shell.remove());
+  await shell.ok(`covey region link --tables ${TableName} --manage ${pairFlags(own, other)}`);
+  const space = securedWorkspace(own);
+  const plain = providerFor(own);
+  return {
+    ...space,
+    plain,
+    forwarding: plain.replace(/(dynamodb = "[^"]*)/, "$1/all-regions"),
+    writeProviders(provider: string) {
+      space.write("provider.tf", provider);
+      space.write("replica.tf", provider.replace(`"${REGION}"`, `"${REPLICA_REGION}"\n alias = "replica"`));
+    },
+    both: () => Promise.all([own, other].map(replicaIn)),
+  };
+}
+
 describe("OpenTofu with the AWS provider", needs("opentofu"), () => {
   it("creates, updates and destroys the example's table and IAM resources on a secured cluster", async () => {
     const nodes = await startSecured(REGION);
@@ -226,7 +373,7 @@ describe("OpenTofu with the AWS provider", needs("opentofu"), () => {
   });
 
   it("enables, changes and disables Contributor Insights", async () => {
-    const { tofu, write, config } = await devWorkspace();
+    const { tofu, write, reimport, config } = await devWorkspace();
     const dynamodb = closing(new DynamoDB(config));
     const request = tableRequest(TableName, "id:S", { globalIndexes: ["by_status status:S - ALL"] });
     await dynamodb.createTable(request as unknown as CreateTableInput);
@@ -247,45 +394,92 @@ describe("OpenTofu with the AWS provider", needs("opentofu"), () => {
       "-replace=aws_dynamodb_contributor_insights.index",
     );
     expect(await modes()).toEqual([both, both]);
+    await reimport(`-var=mode=${both}`);
     expect(await tofu("destroy", "-auto-approve")).toContain("2 destroyed");
     expect(await modes()).toEqual([]);
   });
 
-  // The provider pauses for 90 seconds after it has created a replica.
+  it("creates, changes, imports and destroys the other resources, and reads the data sources", async () => {
+    const nodes = await startSecured(REGION);
+    const { tofu, write, apply, reimport } = securedWorkspace(nodes);
+    write("main.tf", OTHERS);
+    expect(await apply()).toContain('found = "orders id one 1 0"');
+    const changes = ["-var=word=two", "-var=projection=ALL"];
+    expect(await apply(...changes)).toContain('found = "orders id two 1 0"');
+    await reimport(...changes);
+    expect(await tofu("destroy", "-auto-approve", ...changes)).toContain("6 destroyed");
+    expect(await replicaIn(nodes)).toBeUndefined();
+  });
+
+  it("has no resource or data source for DynamoDB that the guide does not name", async () => {
+    const { tofu } = workspace({}, { TF_AWS_EXPERIMENT_dynamodb_global_secondary_index: "1" });
+    const names = new Set(
+      (await tofu("providers", "schema", "-json")).match(/(?<=")aws_dynamodb_\w+(?=":)/g),
+    );
+    const guide = readFileSync(join(REPOSITORY, "docs/terraform.md"), "utf8");
+    expect(names.size).toBeGreaterThan(10);
+    expect([...names].filter((name) => !guide.includes(`\`${name}\``))).toEqual([]);
+  });
+
   it(
-    "creates, changes and removes a replica, and destroys a global table",
+    "creates, changes, imports and destroys a replica that is a resource of its own",
     { timeout: 1_800_000 },
     async () => {
-      const [own, other] = [await startSecured(REGION), await startSecured(REPLICA_REGION)];
-      const shell = new Shell(own.http[0]!);
-      onTestFinished(() => shell.remove());
-      await shell.ok(`covey region link --tables ${TableName} --manage ${pairFlags(own, other)}`);
-      const { tofu, write } = securedWorkspace(own);
-      const writeProviders = (provider: string) => {
-        write("provider.tf", provider);
-        write("replica.tf", provider.replace(`"${REGION}"`, `"${REPLICA_REGION}"\n alias = "replica"`));
-      };
-      const forwarding = providerFor(own).replace(/(dynamodb = "[^"]*)/, "$1/all-regions");
+      const { both, forwarding, writeProviders, tofu, write, apply, reimport } = await linkedWorkspace();
+      writeProviders(forwarding);
+      const table = GLOBAL_TABLE!.replace(
+        /replica \{[^}]*\}/,
+        "server_side_encryption { enabled = true }\nlifecycle { ignore_changes = [replica] }",
+      );
+      write("main.tf", table + TABLE_REPLICA);
+      await apply();
+      const [own, other] = [
+        { others: [REPLICA_REGION], recovery: "DISABLED", tags: ["team"] },
+        { others: [REGION], recovery: "ENABLED", tags: [] },
+      ];
+      expect(await both()).toEqual([own, other]);
+      const changed = TABLE_REPLICA!.replace(
+        "recovery = true",
+        'recovery = false\ntags = { site = "backup" }',
+      );
+      write(
+        "main.tf",
+        table.replace("hash_key", 'table_class = "STANDARD_INFREQUENT_ACCESS"\nhash_key') + changed,
+      );
+      await apply();
+      expect(await both()).toEqual([own, { ...other, recovery: "DISABLED", tags: ["site"] }]);
+      await reimport();
+      expect(await tofu("destroy", "-auto-approve")).toContain("2 destroyed");
+      await expect.poll(both).toEqual([undefined, undefined]);
+    },
+  );
+
+  // The provider pauses for 90 seconds after it has created a replica.
+  it(
+    "creates, changes, imports and removes a replica block, and destroys a global table",
+    { timeout: 1_800_000 },
+    async () => {
+      const { both, plain, forwarding, writeProviders, tofu, write, reimport, ...space } =
+        await linkedWorkspace();
       writeProviders(forwarding);
       const apply = async (configuration: string) => {
         write("main.tf", configuration);
-        expect(await tofu("apply", "-auto-approve")).not.toContain("must be replaced");
-        expect(await tofu("plan", "-detailed-exitcode")).toContain("No changes.");
+        expect(await space.apply()).not.toContain("must be replaced");
       };
-      const both = () => Promise.all([own, other].map(replicaIn));
       const table = { others: [REPLICA_REGION], recovery: "DISABLED", tags: ["team"] };
       const replica = { others: [REGION], recovery: "ENABLED", tags: ["team"] };
 
       await apply(GLOBAL_TABLE!);
       expect(await both()).toEqual([table, replica]);
 
-      writeProviders(providerFor(own));
+      writeProviders(plain);
       await expect(tofu("apply", "-auto-approve")).rejects.toThrow("/all-regions");
       expect(await both()).toEqual([table, replica]);
       writeProviders(forwarding);
 
       await apply(GLOBAL_TABLE!.replace("recovery = true", "recovery = false") + REPLICA_TAG);
       expect(await both()).toEqual([table, { ...replica, recovery: "DISABLED", tags: ["site", "team"] }]);
+      await reimport();
 
       await apply(GLOBAL_TABLE!.replace(/replica \{[^}]*\}/, ""));
       await expect.poll(both).toEqual([{ ...table, others: [] }, undefined]);

@@ -36,6 +36,18 @@ it("the managed key is described as a KMS key, and a request may name it by that
   await createTable(node, "Copy", "p:S", { request: withKey(MANAGED.KMSMasterKeyArn) });
 });
 
+it("KMS's DescribeKey knows only the managed key, in the region that a request is signed for", async () => {
+  const node = new SingleNode();
+  const arnOf = async (KeyId: string, signedRegion?: string) =>
+    (await node.run("DescribeKey", { KeyId }, { signedRegion })).KeyMetadata.Arn;
+  expect(await arnOf("alias/aws/dynamodb")).toBe(MANAGED.KMSMasterKeyArn);
+  expect(await arnOf(MANAGED.KMSMasterKeyArn)).toBe(MANAGED.KMSMasterKeyArn);
+  expect(await arnOf("alias/aws/dynamodb", "eu-west-1")).toBe(
+    MANAGED.KMSMasterKeyArn.replace("us-east-1", "eu-west-1"),
+  );
+  await expect(arnOf(FOREIGN_ARN)).rejects.toThrow("Covey is not a KMS");
+});
+
 it.each([
   [FOREIGN_ARN, FOREIGN_ARN],
   ["1234", "arn:aws:kms:us-east-1:000000000000:key/1234"],
