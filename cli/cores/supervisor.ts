@@ -11,13 +11,14 @@ import { StartError } from "../../core/start-error.js";
 import type { NodeConfig } from "../../node/config/settings.js";
 import type { Logger } from "../../node/logging.js";
 import { EXIT_CANNOT_START, EXIT_DISK, type Running } from "../../node/node-process.js";
+import { DECOMMISSIONED } from "../../node/runtime/drain.js";
 import { ensureSecretFile, generatesSecret, SECRET_FILE_NAME } from "../../node/security/secret-file.js";
 import { storageProblem } from "../../node/storage-problem.js";
 import { removeIfRetired, type CoreDirectory } from "../../storage/directory/core-directories.js";
 import { prepare } from "../../storage/directory/data-directory.js";
 import { systemFileSync } from "../../storage/directory/file-sync.js";
 import { StoreFailedError } from "../../storage/errors.js";
-import { RELEASE, type DrainState, type NodeState, type Probe } from "./calls.js";
+import { Health, RELEASE, type DrainState, type NodeState, type Probe } from "./calls.js";
 import { Child, type Exit } from "./child.js";
 import { Dispatcher } from "./dispatcher.js";
 import { mergeMetrics } from "./merge-metrics.js";
@@ -37,7 +38,7 @@ interface Slot {
   child: Child | undefined;
   /** Why no process is running. */
   reason: string;
-  /** The node has no cluster yet, and starts once the first node has one. */
+  /** The node has no cluster yet, and starts once it is known whether the machine stays in its own. */
   isWaiting: boolean;
   /** The node has been in a cluster. */
   hasEntered: boolean;
@@ -94,11 +95,13 @@ class Supervisor implements Running {
     const surplus = plans.filter(({ isSurplus }) => isSurplus).map(({ config }) => config.name);
     if (surplus.length > 0)
       this.#logger.warn({ nodes: surplus }, "cores was lowered: these nodes hand over their data and leave");
+    // A first node that has left would join again, although the others may still be leaving.
+    const mayBeLeaving = this.#isAlwaysRestarted && plans.some((plan) => plan.hasCluster && !plan.isSurplus);
     this.#slots = plans.map((plan) => ({
       plan,
       child: undefined,
-      reason: `waiting for ${config.name} to enter its cluster`,
-      isWaiting: plan.core > 1 && !plan.hasCluster,
+      reason: `waiting for ${plan.core > 1 ? config.name : "another node of this machine"} to enter its cluster`,
+      isWaiting: !plan.hasCluster && (plan.core > 1 || mayBeLeaving),
       hasEntered: plan.hasCluster,
       hasLeft: false,
       restarts: 0,
@@ -137,6 +140,7 @@ class Supervisor implements Running {
       slot.hasEntered ||= (slot.child?.state.membership ?? "none") !== "none";
       // A machine that is leaving, or that the cluster refuses, must not bring in new nodes.
       if (slot.isWaiting && isStaying(first)) this.#launch(slot);
+      else if (slot.isWaiting && slot.plan.core === 1) this.#followOthers(slot);
       if (slot.plan.core > 1 && slot.child?.state.membership === "left" && !slot.hasLeft) {
         slot.hasLeft = true;
         slot.child.stop();
@@ -144,6 +148,23 @@ class Supervisor implements Running {
       if (this.#fenced && !slot.plan.isSurplus && isStaying(slot.child?.state.membership))
         this.#refuse(this.#fenced);
     }
+  }
+
+  /** Starts a first node that has no cluster. If the machine is leaving, it gets no way to join, and serves only its admin port. */
+  #followOthers(first: Slot): void {
+    const others = this.#slots.filter(({ isWaiting, plan }) => !isWaiting && !plan.isSurplus);
+    const states = others.flatMap(({ child }) => child?.state ?? []);
+    if (others.length > 0 && !states.some(({ membership }) => isStaying(membership))) {
+      if (!states.some(isLeavingForSure)) return;
+      const { config } = first.plan;
+      this.#logger.warn(
+        { child: config.name },
+        "this machine is leaving its cluster, so the node does not join",
+      );
+      first.plan = { ...first.plan, config: { ...config, seeds: [], expect: 0, gossipPort: 0 } };
+      first.hasLeft = true;
+    }
+    this.#launch(first);
   }
 
   #launch(slot: Slot): void {
@@ -192,7 +213,7 @@ class Supervisor implements Running {
     }
     // It may have ended because its directory is gone. It must then not form a second cluster behind the shared port.
     if (slot.hasEntered) slot.plan = { ...slot.plan, config: { ...config, expect: 0 } };
-    slot.hasLeft = false;
+    if (core > 1) slot.hasLeft = false;
     const restartMs = backoffMs(RESTART_BACKOFF, slot.restarts++);
     this.#logger.error({ child, how, restartMs }, "node ended, and will be restarted");
     this.#clock.after(restartMs, () => this.#launch(slot));
@@ -204,7 +225,7 @@ class Supervisor implements Running {
     why = new StartError("removed", "all nodes of this machine have left the cluster"),
   ): void {
     this.#slots = this.#slots.filter((other) => other !== slot);
-    if (this.#slots.every(({ isWaiting }) => isWaiting)) this.#refuse(why);
+    if (this.#slots.every(({ isWaiting, plan }) => isWaiting && plan.core > 1)) this.#refuse(why);
   }
 
   /** Returns why a probe fails on any node. The first node's own reasons are as it would give them alone. */
@@ -213,6 +234,7 @@ class Supervisor implements Running {
     await Promise.all(this.#children().map((child) => child.refresh()));
     return this.#slots.flatMap(({ plan, child, reason, hasLeft }) => {
       if (plan.core > 1 && (hasLeft || child?.state.membership === "left")) return [];
+      if (hasLeft && probe !== "liveness") return [DECOMMISSIONED];
       const problems = child?.state.problems[probe] ?? (probe === "liveness" ? [] : [reason]);
       return problems.map((problem) => (plan.core === 1 ? problem : `${plan.config.name}: ${problem}`));
     });
@@ -238,6 +260,11 @@ class Supervisor implements Running {
 
 function isStaying(membership: NodeState["membership"] | undefined): boolean {
   return membership === "joining" || membership === "active";
+}
+
+/** A node that has not reached its cluster yet may have been removed long ago, and then the machine may be meant to join again. */
+function isLeavingForSure({ membership, health }: NodeState): boolean {
+  return membership === "left" || (membership === "leaving" && health >= Health.draining);
 }
 
 /** Creates the data directory. If no secret is configured, all nodes use the one that a single node would keep there (K4). */

@@ -15,6 +15,8 @@ const ROUND_MS = 3_000;
 
 /** Not-ready reason of a draining node. */
 export const DRAINING = "draining";
+/** Not-ready reason of a node that has left its cluster, with `whenRemoved: wait`. */
+export const DECOMMISSIONED = "decommissioned, waiting to be stopped";
 
 type DrainState = RouteOutput<"drain">;
 

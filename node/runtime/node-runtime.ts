@@ -31,7 +31,7 @@ import type { Ports } from "../listener.js";
 import type { Logger } from "../logging.js";
 import { CLIENTS_TOPIC, ClusterServices, type ClusterServicesOptions } from "./cluster-services.js";
 import { ControlMessages, type ControlReceiver } from "./control-messages.js";
-import { Drain, DRAINING } from "./drain.js";
+import { DECOMMISSIONED, Drain, DRAINING } from "./drain.js";
 import { EpochGossip } from "./epoch-gossip.js";
 import { GatedDatabase } from "./gated-database.js";
 import { Membership } from "./membership.js";
@@ -348,7 +348,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
    */
   #retire(): void {
     this.#ready = false;
-    this.#endedBecause = "decommissioned, waiting to be stopped";
+    this.#endedBecause = DECOMMISSIONED;
     this.#logger.info(this.#endedBecause);
     Promise.all([this.#directory.retire(), this.#finishRequests()]).catch((error: unknown) =>
       this.fail(error),

@@ -1,7 +1,7 @@
 /** What the supervisor does when the cluster has removed one of its nodes. The nodes' processes are fakes. */
 import { setImmediate } from "node:timers/promises";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { closedState, type NodeState } from "../../../cli/cores/calls.js";
+import { closedState, Health, type NodeState, type SupervisorCalls } from "../../../cli/cores/calls.js";
 import type { Exit } from "../../../cli/cores/child.js";
 import { machineConfig } from "../../../cli/cores/plan.js";
 import { startSupervisor } from "../../../cli/cores/supervisor.js";
@@ -12,7 +12,7 @@ import { TemporaryDirectory } from "../../support/guard.js";
 import { ManualClock } from "../../support/manual-clock.js";
 
 const { children, removeIfRetired } = vi.hoisted(() => ({
-  children: [] as { state: NodeState; end(exit: Exit): void }[],
+  children: [] as { state: NodeState; calls: SupervisorCalls; end(exit: Exit): void }[],
   removeIfRetired: async () => false,
 }));
 
@@ -25,7 +25,9 @@ vi.mock("../../../cli/cores/child.js", () => ({
     state = closedState("starting");
     end: (exit: Exit) => void = () => undefined;
     readonly ended = new Promise<Exit>((resolve) => (this.end = resolve));
-    constructor() {
+    readonly calls: SupervisorCalls;
+    constructor(_clock: unknown, calls: SupervisorCalls) {
+      this.calls = calls;
       children.push(this);
     }
     refresh(): void {}
@@ -36,12 +38,17 @@ vi.mock("../../../cli/cores/child.js", () => ({
   },
 }));
 
+const childOf = (core: number) => children.find(({ calls }) => calls.plan().core === core);
+
 /** Starts two nodes. Each step resolves to the problem for which the supervisor exits, if it does. */
-async function startMachine(whenRemoved: "exit" | "wait") {
+async function startMachine(whenRemoved: "exit" | "wait", { hasFirstLeft = false } = {}) {
   children.length = 0;
   const directory = new TemporaryDirectory("covey-supervisor-");
   const flags = { dataDirectory: directory.path, name: "db", httpPort: "0", whenRemoved };
-  const found = [1, 2].map((core) => ({ ...newCoreDirectory(directory.path, core), hasCluster: true }));
+  const found = [1, 2].map((core) => ({
+    ...newCoreDirectory(directory.path, core),
+    hasCluster: core > 1 || !hasFirstLeft,
+  }));
   const clock = new ManualClock();
   const logger = createLogger({ level: "silent", node: "db" });
   const supervisor = await startSupervisor(machineConfig({ flags, environment: {} }, 2), found, {
@@ -63,11 +70,11 @@ async function startMachine(whenRemoved: "exit" | "wait") {
   return {
     ends(core: number, problem: StartProblem) {
       const code = problem === "removed" ? 0 : 1;
-      children[core - 1]!.end({ code, how: `exit code ${code}`, exitReason: { problem, message: problem } });
+      childOf(core)!.end({ code, how: `exit code ${code}`, exitReason: { problem, message: problem } });
       return settled();
     },
-    becomes(core: number, membership: NodeState["membership"]) {
-      children[core - 1]!.state = { ...closedState(""), membership };
+    becomes(core: number, membership: NodeState["membership"], health: number = Health.closed) {
+      childOf(core)!.state = { ...closedState(""), membership, health };
       return settled();
     },
   };
@@ -103,3 +110,27 @@ it("the supervisor of a machine's node processes fails if the cluster refuses to
   await machine.ends(1, "store-fenced");
   expect(await machine.ends(2, "store-fenced")).toBe("store-fenced");
 });
+
+it("a first node that has left does not join again while the machine's other node is leaving", async () => {
+  const machine = await startMachine("wait", { hasFirstLeft: true });
+  await machine.becomes(2, "leaving");
+  expect(childOf(1)).toBeUndefined();
+  await machine.becomes(2, "leaving", Health.ready);
+  const { calls } = childOf(1)!;
+  expect(calls.plan().config).toMatchObject({ seeds: [], expect: 0, gossipPort: 0 });
+  expect(await machine.ends(2, "removed")).toBeUndefined();
+  expect(await calls.problems("readiness")).toEqual(["decommissioned, waiting to be stopped"]);
+  expect(await calls.problems("liveness")).toEqual([]);
+});
+
+it.each(["stays", "was removed meanwhile"])(
+  "a first node that has left joins again if the other node %s",
+  async (what) => {
+    const machine = await startMachine("wait", { hasFirstLeft: true });
+    await machine.becomes(2, "leaving");
+    expect(
+      await (what === "stays" ? machine.becomes(2, "active") : machine.ends(2, "store-fenced")),
+    ).toBeUndefined();
+    expect(childOf(1)!.calls.plan().config.seeds).not.toEqual([]);
+  },
+);
