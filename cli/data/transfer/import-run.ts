@@ -8,7 +8,7 @@ import { BatchWriter } from "../../dynamodb/batch-write.js";
 import type { FormatOptions } from "../../dynamodb/import/detect.js";
 import { isSideFile } from "../../dynamodb/import/folders.js";
 import type { ItemReader, Line } from "../../dynamodb/import/read-items.js";
-import { watchRepeatedKeys } from "../../dynamodb/import/repeated-keys.js";
+import { RepeatedKeys } from "../../dynamodb/import/repeated-keys.js";
 import { InputError } from "../../dynamodb/values.js";
 import { CommandError } from "../../command-context.js";
 import { counted, escapeControls } from "../../format.js";
@@ -99,10 +99,10 @@ export class ImportRun {
     if (this.#hasProgress) job.note(`resuming after ${this.#place}`);
     const totalBytes = bytesOf(sources);
     let earlierBytes = bytesOf(sources.slice(0, state.file));
-    const watchKey = watchRepeatedKeys(table, (text) => job.note(text));
+    const repeats = new RepeatedKeys(table, (text) => job.note(text), { isResumed: this.#hasProgress });
     const onDone = (line: Line, refusal: string | undefined): void => {
       while (readers[state.file] !== line.reader) earlierBytes += sources[state.file++]!.bytes ?? 0;
-      if (refusal === undefined) watchKey(line);
+      if (refusal === undefined) repeats.add(line);
       this.#count(line, line.problem ?? refusal);
       job.show(
         state.imported - before.imported,
@@ -122,7 +122,7 @@ export class ImportRun {
     checkpoint?.remove();
     const timing = job.timing(state.imported - before.imported);
     const summary = `imported ${counted(state.imported, "item")} into table "${table.TableName}" ${timing}`;
-    return { summary: summary + this.#rejected, rejected: state.rejected };
+    return { summary: summary + clause(repeats.summary) + this.#rejected, rejected: state.rejected };
   }
 
   /** Saves the progress after `write` has failed with this error, and returns the end of its message. */
@@ -175,10 +175,10 @@ export class ImportRun {
 /** Reads all files as an import would, for `--dry-run`. */
 export async function dryRun(job: Job, plan: ImportPlan): Promise<ImportResult> {
   let [items, rejected] = [0, 0];
-  const watchKey = watchRepeatedKeys(plan.table, (text) => job.note(text));
+  const repeats = new RepeatedKeys(plan.table, (text) => job.note(text));
   const count = (lines: Iterable<Line>): void => {
     for (const line of lines) {
-      watchKey(line);
+      repeats.add(line);
       if (line.problem === undefined) items++;
       else if (++rejected <= NOTED_REJECTS_MAX) job.note(`${placeOf(line, plan)}: ${line.problem}`);
     }
@@ -187,9 +187,13 @@ export async function dryRun(job: Job, plan: ImportPlan): Promise<ImportResult> 
   for (const reader of plan.readers) await reader.read(count);
   const rest = rejected === 0 ? "" : `, and reject ${counted(rejected, "line")}`;
   return {
-    summary: `would import ${counted(items, "item")} into table "${plan.table.TableName}"${rest}`,
+    summary: `would import ${counted(items, "item")} into table "${plan.table.TableName}"${rest}${clause(repeats.summary)}`,
     rejected,
   };
+}
+
+function clause(text: string | undefined): string {
+  return text === undefined ? "" : `; ${text}`;
 }
 
 function isOneFile({ sources }: ImportPlan): boolean {

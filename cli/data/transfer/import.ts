@@ -5,6 +5,7 @@ import type { Within } from "../../../core/formats/invalid-input.js";
 import { LAZY_FORMATS } from "../../../node/composition/lazy-formats.js";
 import type { TableDescription } from "../../dynamodb/api.js";
 import { parseColumnTypes } from "../../dynamodb/import/csv.js";
+import { isNextPage } from "../../dynamodb/import/dumps.js";
 import { checkOneTable, checkSomeItemFits, ItemReader } from "../../dynamodb/import/read-items.js";
 import { chosenTable } from "../../dynamodb/import/workbench.js";
 import { formatKeySchema, keySchemaOf, parseKeyAttributes } from "../../dynamodb/keys.js";
@@ -98,7 +99,7 @@ async function planOf(
   paths: readonly string[],
 ): Promise<Plan> {
   const { session, job, options } = context;
-  const readers = sources.map((source) => readerOf(context, source));
+  const readers = sources.map((source, i) => readerOf(context, source, sources[i + 1]));
   const key = options.key === undefined ? undefined : parseKeyAttributes(options.key);
   const existing = await findTable(session.api, name, job.signal);
   if (existing) requireRegion(existing, session.region);
@@ -146,11 +147,21 @@ async function readyTable(
   return options.dryRun ? table : await describeTable(session, definition.name);
 }
 
-function readerOf({ job, options }: Context, source: Source): ItemReader {
+function readerOf({ job, options }: Context, source: Source, next?: Source): ItemReader {
   const { format, encoding } = options;
   const types = options.types === undefined ? undefined : parseColumnTypes(options.types);
   const onNote = (text: string): void => job.note(text);
-  return new ItemReader(source, { format, encoding, types, gunzip, within, onNote, signal: job.signal });
+  const hasNextPage = isNextPage(source.name, next?.name);
+  return new ItemReader(source, {
+    format,
+    encoding,
+    types,
+    gunzip,
+    within,
+    onNote,
+    hasNextPage,
+    signal: job.signal,
+  });
 }
 
 const within: Within = (limitMs, work) => {

@@ -7,8 +7,9 @@ import { InputError } from "../values.js";
 import type { FileFormat } from "../write-items.js";
 import { hexOf } from "./content.js";
 import { csvFormat, csvHeaderOf, type ColumnTypes } from "./csv.js";
-import { orProblem, sampleOf, textOf, type Format, type Head } from "./format.js";
-import { documentFormat, hasKey, notItems, objectsFormat, type JsonTarget } from "./json.js";
+import { definedTable } from "./dumps.js";
+import { orProblem, sampleOf, sideFormat, textOf, type Format, type Head } from "./format.js";
+import { documentFormat, hasKey, notItems, objectsFormat, parseQuickly, type JsonTarget } from "./json.js";
 import { modelFormat, tablesOfModel } from "./workbench.js";
 
 export const INCREMENTAL = "an incremental export, which has changes instead of items; import a full export";
@@ -76,6 +77,8 @@ export async function detectFormat(
   if (options.format === "csv") return csvFormat(csvHeaderOf(head, target.key), table, options.types);
   const tables = tablesOfModel(head);
   if (tables) return modelFormat(tables, table.TableName!);
+  const side = sideFormatOf(head);
+  if (side) return side;
   const isIon = options.format === undefined && (extension === "ion" || ION_START.test(head.text));
   const found = isIon ? await checkedIon(head, options.within) : orProblem(() => jsonFormat(head, target));
   if (found && !(found instanceof InputError)) return found;
@@ -88,6 +91,16 @@ export async function detectFormat(
   if (extension === "csv" || extension === "tsv" || hasColumns)
     return csvFormat(header, table, options.types);
   throw unknownFormat(head, target);
+}
+
+/** Recognizes the files that a dump has beside its items. */
+function sideFormatOf(head: Head): Format | undefined {
+  if (!head.isWhole || !head.text.startsWith("{")) return undefined;
+  const [only, other] = sampleOf(head, new ValueSplitter("json"), 2);
+  if (only === undefined || other !== undefined) return undefined;
+  if (/^\{\s*"name"\s*:\s*"DynamoDB-export"/.test(head.text)) return sideFormat("the manifest of a dump");
+  const table = definedTable(orProblem(() => parseQuickly(textOf(only))));
+  return table === undefined ? undefined : sideFormat("the definition of a table", table);
 }
 
 function unknownFormat(head: Head, target: JsonTarget): InputError {

@@ -24,6 +24,8 @@ export interface Format {
   readonly name: string;
   /** The table that the file says its items are for. */
   readonly table?: string | undefined;
+  /** Set for a file that only describes the others. */
+  readonly hasNoItems?: true;
   /** Set if the rest of the file may have the right items instead. Resolves to the final format, or rejects with InputError. */
   readonly confirm?: (whole: AsyncIterable<Uint8Array>) => Promise<Format>;
   newSplitter(): Splitter;
@@ -68,6 +70,12 @@ export function orProblem<T>(work: () => T): T | InputError {
 /** Quotes a name from a file for a message. */
 export function quotedName(name: string | number): string {
   return JSON.stringify(String(name).slice(0, 255));
+}
+
+/** Returns the format of a file without items. `name` says what it is. */
+export function sideFormat(name: string, table?: string): Format {
+  const newSplitter = () => ({ split: () => [], end: () => [] });
+  return { name, table, hasNoItems: true, newSplitter, parse: () => undefined };
 }
 
 /** The note for a file whose items are imported although it names another table. */

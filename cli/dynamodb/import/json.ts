@@ -2,6 +2,7 @@
 import { ValueSplitter } from "../../../core/formats/value-splitter.js";
 import type { Item } from "../api.js";
 import { InputError, isObject, itemOf, parseJson, type Row } from "../values.js";
+import { definedTable, respelled } from "./dumps.js";
 import { DocumentSplitter, type DocumentRecord, type Enters } from "./document-splitter.js";
 import {
   orProblem,
@@ -19,6 +20,7 @@ const DEPTH_MAX = 100;
 const METADATA =
   /^(Count|ScannedCount|ConsumedCapacity|ItemCollectionMetrics|TableName|ClientRequestToken|ResponseMetadata|\$metadata|Return(Values|ConsumedCapacity|ItemCollectionMetrics))$/;
 const MORE_PAGES = /^(LastEvaluatedKey|NextToken|UnprocessedKeys)$/;
+export const MORE_ITEMS = "so its source may have more items";
 const NO_ITEMS = /^\[|^\{\s*"Responses"|"Items"\s*:\s*\[\s*\]/;
 const OTHER_WRITES = ["DeleteRequest", "Delete", "Update", "ConditionCheck"];
 /** How many elements at the start of a document are searched for items. */
@@ -55,6 +57,8 @@ export function objectsFormat(target: JsonTarget, first?: DocumentRecord): Forma
       const text = textOf(record);
       if (text.trim() === "") return undefined;
       const json = parseQuickly(text);
+      const defined = has(json, target.key) ? undefined : definedTable(json);
+      if (defined !== undefined) return void note(`skipped the definition of table ${quotedName(defined)}`);
       const own = unwrap(json, target.key) === json ? undefined : tableOf(record, json);
       if (own !== undefined && own !== expected)
         throw new InputError(
@@ -208,8 +212,7 @@ function skipMember(
   if (name === key || name === "Item")
     throw new InputError("the item is not in an array, as the first ones are");
   if (!MORE_PAGES.test(name)) note(`skipped what is under ${quotedName(name)}`);
-  else if (!/^(null|\{\s*\})$/.test(textOf(record)))
-    note(`it has ${name}, so its source may have more items`);
+  else if (!/^(null|\{\s*\})$/.test(textOf(record))) note(`it has ${name}, ${MORE_ITEMS}`);
 }
 
 /** Returns the table that an element is for, or else the name of its array, which is empty at the top level. */
@@ -235,7 +238,10 @@ function isFailure({ path }: DocumentRecord, json: unknown): boolean {
 
 function itemIn(json: unknown, text: string, { key, isTyped }: JsonTarget): Item {
   const item = unwrap(json, key);
-  if (isTyped ?? isObject(memberOf(item, key))) return itemOf(item, true);
+  if (isTyped ?? isObject(memberOf(item, key))) {
+    const typed = orProblem(() => itemOf(item, true));
+    return typed instanceof InputError ? itemOf(respelled(item), true) : typed;
+  }
   // Only plain JSON has numbers that the quick parser could have rounded.
   return itemOf(unwrap(parseJson(text), key), false);
 }

@@ -15,6 +15,7 @@ import { InputError } from "../values.js";
 import { contentOf, type Chunks, type Content, type Decoders, type InputFile } from "./content.js";
 import { asInputError, detectFormat, obviousFormat, type FormatOptions } from "./detect.js";
 import { orProblem, quotedName, SAMPLE_RECORDS, type Format, type Head } from "./format.js";
+import { MORE_ITEMS } from "./json.js";
 import { mayBeModel, MODEL_BYTES_MAX, tablesOfModel } from "./workbench.js";
 
 const HEAD_TEXT_BYTES = 16 << 10;
@@ -24,6 +25,8 @@ export interface ReadOptions extends Decoders, FormatOptions {
   /** Receives warnings other than bad records, such as a skipped part of the file. */
   readonly onNote: (text: string) => void;
   readonly signal?: AbortSignal;
+  /** Set if the next file continues this one. */
+  readonly hasNextPage?: boolean;
 }
 
 /** One record of the input, with either a write or a problem. It is an `Entry` for a `BatchWriter`. */
@@ -58,6 +61,12 @@ export class ItemReader {
   /** The table that the file says its items are for. */
   get table(): string | undefined {
     return this.#inspected!.format.table;
+  }
+
+  /** What the file is, if it has no items but describes other files. */
+  get sideFile(): string | undefined {
+    const { hasNoItems, name } = this.#inspected!.format;
+    return hasNoItems && name;
   }
 
   /** Resolves to undefined unless the file is a NoSQL Workbench model. */
@@ -157,6 +166,7 @@ export class ItemReader {
   }
 
   readonly #note = (text: string): void => {
+    if (this.#options.hasNextPage === true && text.endsWith(MORE_ITEMS)) return;
     if (this.#notes.has(text) || this.#notes.size === NOTES_MAX) return;
     this.#notes.add(text);
     this.#options.onNote(`${this.file.name}: ${text}`);
@@ -198,13 +208,19 @@ export class ItemReader {
   }
 }
 
-/** Throws InputError if the inspected files have items for different tables. */
+/** Throws InputError if the inspected files are for different tables, or only describe files that are not among them. */
 export function checkOneTable(readers: readonly ItemReader[]): void {
+  const [first] = readers;
+  if (first && readers.every(({ sideFile }) => sideFile))
+    throw new InputError(
+      `${first.file.name}: it is ${first.sideFile}, and has no items; nothing was imported`,
+    );
   const named = readers.filter(({ table }) => table !== undefined);
   const other = named.find(({ table }) => table !== named[0]!.table);
   if (other === undefined) return;
   const both = [named[0]!, other].map(
-    ({ file, table }) => `${file.name} has items for ${quotedName(table!)}`,
+    ({ file, table, sideFile }) =>
+      `${file.name} ${sideFile ? "defines" : "has items for"} ${quotedName(table!)}`,
   );
   throw new InputError(`${both.join(", but ")}; import them separately; nothing was imported`);
 }

@@ -9,7 +9,8 @@ import {
   type Line,
   type ReadOptions,
 } from "../../../cli/dynamodb/import/read-items.js";
-import { watchRepeatedKeys } from "../../../cli/dynamodb/import/repeated-keys.js";
+import { isNextPage } from "../../../cli/dynamodb/import/dumps.js";
+import { RepeatedKeys } from "../../../cli/dynamodb/import/repeated-keys.js";
 import { InputError } from "../../../cli/dynamodb/values.js";
 import { formatCount } from "../../components/format.js";
 
@@ -57,17 +58,24 @@ export async function importFiles(
   );
   // A page cannot interrupt its own code. The browser offers to stop a page that hangs.
   const readers = files.map(
-    (file) => new ItemReader(file, { ...options, onNote, gunzip, within: (_limitMs, work) => work() }),
+    (file, i) =>
+      new ItemReader(file, {
+        ...options,
+        onNote,
+        gunzip,
+        hasNextPage: isNextPage(file.name, files[i + 1]?.name),
+        within: (_limitMs, work) => work(),
+      }),
   );
   for (const reader of readers) await reader.inspect(table);
   checkOneTable(readers);
 
   let last: Line | undefined;
-  const watchKey = watchRepeatedKeys(table, onNote);
+  const repeats = new RepeatedKeys(table, onNote);
   const onDone = (line: Line, refusal: string | undefined): void => {
     const problem = line.problem ?? refusal;
     last = line;
-    if (refusal === undefined) watchKey(line);
+    if (refusal === undefined) repeats.add(line);
     if (problem === undefined) tally.imported++;
     else if (tally.rejected++ < PROBLEMS_SHOWN) {
       const reason = files.length > 1 ? `${line.reader.file.name}: ${problem}` : problem;
@@ -83,6 +91,7 @@ export async function importFiles(
     await writer.finish();
   } finally {
     clearInterval(timer);
+    if (repeats.summary !== undefined) tally.notes = [...tally.notes, repeats.summary];
     report();
   }
 }

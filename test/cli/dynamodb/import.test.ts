@@ -12,7 +12,7 @@ import {
   ItemReader,
   type Line,
 } from "../../../cli/dynamodb/import/read-items.js";
-import { watchRepeatedKeys } from "../../../cli/dynamodb/import/repeated-keys.js";
+import { RepeatedKeys } from "../../../cli/dynamodb/import/repeated-keys.js";
 import { itemOf, parseJson } from "../../../cli/dynamodb/values.js";
 import type { Bucket } from "../../../core/object-store.js";
 import { positionAfter } from "../../../core/record-splitter.js";
@@ -138,7 +138,7 @@ it.each([
   ["--output json", "None\t1\t1\nID\t1\n"],
   ["an incremental export", '{"Metadata":{"WriteTimestampMicros":{"N":"1"}},"Keys":{"id":{"N":"1"}}}'],
   ["an incremental export", "$ion_1_0 {Record:{Keys:{id:1}}}"],
-  ["the definition of a table", pretty(tableWithKey("id", "N"))],
+  ["the definition of a table", pretty({ Resources: { Things: { Properties: tableWithKey("id", "N") } } })],
   ["format is unknown", `# Notes\nAn item:\n${PLAIN[1]}\n`],
   ['the first one has "Id"', pretty([{ Id: 1 }])],
   ['the first one has "page"', pretty({ page: { Items: ITEMS } })],
@@ -285,13 +285,15 @@ it.each([
 });
 
 it.each([
-  [9_999, 1],
-  [10_000, 0],
-])("keys that repeat after %i items get %i notes", async (length, count) => {
+  [10, "2 items"],
+  [100_001, "at least 2 items"],
+])("keys that repeat after %i items get one note, and count as %s", async (length, count) => {
   const onNote = vi.fn<(text: string) => void>();
   const lines = await readLines(["id", ...Array.from({ length }, (_, id) => id), "1.0", "2.0"].join("\n"));
-  lines.forEach(watchRepeatedKeys(tableWithKey("id", "N"), onNote));
-  expect(onNote).toHaveBeenCalledTimes(count);
+  const repeats = new RepeatedKeys(tableWithKey("id", "N"), onNote);
+  for (const line of lines) repeats.add(line);
+  expect(onNote).toHaveBeenCalledOnce();
+  expect(repeats.summary).toBe(`${count} had the key of an earlier one, and replaced it`);
 });
 
 it.each([

@@ -1,8 +1,9 @@
 /**
  * Goal: `covey import` loads the files that people have, with no option but the table. The AWS CLI and jq write theirs
- * here. The spreadsheet Gnumeric wrote those in `import-files/`. `npm run test:long import` loads an array of 1 GB.
+ * here. The spreadsheet Gnumeric and tools that dump tables wrote those in `import-files/`.
+ * `npm run test:long import` loads an array of 1 GB.
  */
-import { cpSync, createWriteStream, mkdirSync, statSync, writeFileSync } from "node:fs";
+import { cpSync, createWriteStream, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { gzipSync } from "node:zlib";
@@ -110,6 +111,71 @@ it.each(["commas.csv", "semicolons.csv", "tabs-utf16.txt", "windows-1252.csv --e
     ]);
   },
 );
+
+/** The table from which the dumps were made. */
+const EVERY_TYPE: Item[] = [
+  {
+    ...keyOf(1),
+    ...{ text: { S: 'café "5 €"\n<b>' }, empty: { S: "" }, number: { N: "-0.25" }, bytes: { B: "AAH+/w==" } },
+    ...{ yes: { BOOL: true }, no: { BOOL: false }, nothing: { NULL: true } },
+    ...{ texts: { SS: ["007", "é"] }, numbers: { NS: ["1.5", "20"] }, blobs: { BS: ["AA==", "/w=="] } },
+    list: { L: [{ N: "1" }, { B: "gA==" }, { L: [] }] },
+    map: { M: { s: { S: "n" }, type: { B: "AQI=" }, inner: { M: {} } } },
+  },
+  { ...keyOf(2), text: { S: "plain" } },
+];
+
+// They were written by dynamodump 1.11.1, dyno 1.6.3, the item writer of Amazon's EMR connector 4.16.0, dynamo-backup-to-s3 0.6.1 and
+// dynamodb-backup-restore 0.5.0.
+it.each(readdirSync(join(import.meta.dirname, "import-files/dumps")))(
+  "loads the dump %s with every type",
+  async (dump) => {
+    const table = `dump-${dump}`;
+    cpSync(join(import.meta.dirname, "import-files/dumps", dump), shell.path(dump), { recursive: true });
+    await shell.ok(`covey import ${table} ${dump} --key id:N`);
+    expect(await itemsOf(table)).toEqual(EVERY_TYPE);
+  },
+);
+
+it("takes a dump's pages and side files, but not a definition alone or the dumps of two tables", async () => {
+  const schema = (TableName: string) =>
+    JSON.stringify({ Table: { TableName, KeySchema: [], AttributeDefinitions: [] } });
+  write("dump/a/schema.json", schema("a"));
+  write("dump/a/manifest", '{"name": "DynamoDB-export", "version": 3, "entries": [{"url": "s3://b/k"}]}');
+  for (const id of [1, 2])
+    write(`dump/a/data/000${id}.json`, JSON.stringify({ Items: [itemOf(id)], LastEvaluatedKey: keyOf(id) }));
+  const notes = async (paths: string) => (await shell.run(`covey import paged ${paths} --key id:N`)).stderr;
+  expect(await notes("dump/a/schema.json")).toContain("it is the definition of a table, and has no items");
+  expect(await notes("dump")).toMatch(
+    /^created .*\ndump\/a\/data\/0002.json: it has LastEvaluatedKey.*\nimported 2 items/,
+  );
+  write("dump/b/schema.json", schema("b"));
+  expect(await notes("dump")).toContain('dump/a/schema.json defines "a", but dump/b/schema.json defines "b"');
+});
+
+it("says how many rows replaced an earlier one", async () => {
+  write("repeats.csv", "id,n\n1,a\n2,b\n1,c\n1,d\n");
+  const { stderr } = await shell.run("covey import repeats repeats.csv --key id:N");
+  expect(stderr).toMatch(/imported 4 items .*; 2 items had the key of an earlier one, and replaced it\n$/);
+});
+
+it("says which items a new index leaves out, and why", async () => {
+  const items = [{ v: [1, 2, 3], g: 1 }, { v: [1, 2, 3], g: "a" }, { v: [1, 2], g: "a" }, { v: "text" }, {}];
+  write("vectors.json", JSON.stringify(items.map((item, id) => ({ id, ...item }))));
+  await shell.ok("covey import vectors vectors.json --key id:N");
+  const add = async (flag: string) =>
+    (await shell.run(`covey table update vectors ${flag}`)).stderr.split("\n").at(-2);
+  expect(await add("--add-vector-index near=v:2")).toMatch(
+    /^it leaves out 4 of the 5 items: 2 whose "v" has 3 dimensions, not 2; (?=.*1 without "v").*1 whose "v" is not a list/,
+  );
+  expect(await add("--add-index by_g=g:S")).toBe(
+    'it leaves out 3 of the 5 items: 2 without "g"; 1 whose "g" has the type N, not S',
+  );
+  expect(await add("--add-index by_id=id:N")).toBe('added index "by_id"');
+  expect(await shell.ok("covey table list --output table")).toMatch(
+    /^vectors +ACTIVE +id:N +5 +\d+ B +by_g,by_id,near$/m,
+  );
+});
 
 it("creates the tables and indexes of a NoSQL Workbench model, and loads the items of its facets", async () => {
   write("model.json", JSON.stringify(WORKBENCH_MODEL, null, 2));
