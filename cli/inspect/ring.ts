@@ -56,7 +56,7 @@ function describeRing(partitions: ReturnType<typeof partitionsOf>): string {
     ({ partition, firstToken, leader, replicas, movingTo, behind, hasMajority }) => [
       String(partition),
       formatToken(firstToken),
-      leader ?? "-",
+      leader ?? (hasMajority ? "(idle)" : "-"),
       replicas.join(", "),
       [
         ...(hasMajority ? [] : ["NO MAJORITY"]),

@@ -1,11 +1,18 @@
 /** The text of `covey top`. */
 import type { Grouping } from "../../node/admin/api/node-groups.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
-import { conditionOf, nodeRowsOf, type Health, type NodeRow } from "../../node/admin/api/summary.js";
+import {
+  conditionOf,
+  idleNote,
+  nodeRowsOf,
+  type Health,
+  type NodeRow,
+} from "../../node/admin/api/summary.js";
 import { formatBytes, formatPercent, table, escapeControls } from "../format.js";
 
 export interface Snapshot extends RouteOutput<"nodes"> {
   readonly health: Health;
+  readonly partitionCount: number;
   readonly hot: RouteOutput<"hot">;
 }
 
@@ -18,12 +25,13 @@ const HEAD_ROWS = 2;
 
 /** Returns at most `rowsMax` lines, if the headers fit. The longest lists are shortened first. */
 export function topLines(
-  { health, total, nodes, hot }: Snapshot,
+  { health, partitionCount, total, nodes, hot }: Snapshot,
   rowsMax = Infinity,
   by?: Grouping,
 ): string[] {
   const summary = [
     escapeControls(health.sentence),
+    ...[idleNote(nodes, partitionCount) ?? []].flat(),
     [
       `${rate(total.requestsPerSecond)} requests/s`,
       `${rate(total.errorsPerSecond)} errors/s`,

@@ -45,5 +45,5 @@ async function snapshotOf(node: AdminClient, options: { timeoutMs?: number } = {
     node.call("topology", undefined, options),
     node.call("hot", undefined, options),
   ]);
-  return { health: healthOf(nodes, topology), ...nodes, hot };
+  return { health: healthOf(nodes, topology), partitionCount: topology.partitions.length, ...nodes, hot };
 }

@@ -200,7 +200,7 @@ function streamWarnings(tables: readonly string[]): string[] {
   if (tables.length === 0) return [];
   const names = tables.slice(0, NAMED_MAX).join(", ") + (tables.length > NAMED_MAX ? ", …" : "");
   return [
-    `Upgrade the readers of the streams of ${names} first. The StreamConsumer and the sinks of release 0.1.0 take a split for the end of the stream.`,
+    `The streams of ${names} get new shards. A reader that does not follow them must be upgraded first, or restarted afterwards: see "Split the partitions" in docs/operations.md.`,
   ];
 }
 

@@ -498,6 +498,8 @@ export class ClusterMonitor {
     return {
       nodes: new Map(nodes),
       isMoving: topology.partitions.some(({ phase, target }) => phase !== "stable" || target !== undefined),
+      partitionCount: topology.partitionCount,
+      splitCount: topology.split?.count,
       hasLostMajority: hasLostMajority(),
       tables: this.#tableNames.byId,
     };

@@ -26,6 +26,9 @@ export interface NodeView {
 export interface ClusterView {
   readonly nodes: ReadonlyMap<NodeId, NodeView>;
   readonly isMoving: boolean;
+  readonly partitionCount: number;
+  /** The number of partitions that the split under way will end with. */
+  readonly splitCount: number | undefined;
   readonly hasLostMajority: boolean;
   /** Names by table id. Pass the same map while nothing changes. */
   readonly tables: ReadonlyMap<number, string>;
@@ -94,6 +97,7 @@ export class EventLog {
 
 function changesBetween(before: ClusterView, after: ClusterView): Change[] {
   const changes = [...after.nodes].flatMap(([nodeId, node]) => nodeChanges(before.nodes.get(nodeId), node));
+  changes.push(...splitChanges(before, after));
   if (after.isMoving !== before.isMoving)
     changes.push(
       after.isMoving
@@ -113,6 +117,21 @@ function changesBetween(before: ClusterView, after: ClusterView): Change[] {
   for (const name of missingFrom(before.tables, after.tables))
     changes.push({ ...change("tableCreated", "info", `Table ${name} was created`), subject: name });
   return changes;
+}
+
+function splitChanges(before: ClusterView, { splitCount, partitionCount: count }: ClusterView): Change[] {
+  if (splitCount !== undefined)
+    return splitCount === before.splitCount
+      ? []
+      : [change("splitBegun", "info", `A split into ${splitCount} partitions has begun`)];
+  if (count < (before.splitCount ?? 0))
+    return [
+      change("splitCanceled", "warning", `The split was canceled, and the cluster has ${count} partitions`),
+    ];
+  // A small split can begin and end between two views.
+  return before.splitCount !== undefined || count > before.partitionCount
+    ? [change("splitFinished", "info", `The split has ended, and the cluster has ${count} partitions`)]
+    : [];
 }
 
 function nodeChanges(

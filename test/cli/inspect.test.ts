@@ -146,7 +146,7 @@ it("covey top fits the screen, lists unhealthy nodes first and prints no control
   const nodes = cluster(DOWN);
   const units = { readUnitsPerSecond: 617, writeUnitsPerSecond: 0, throttledUnitsPerSecond: 2.5 };
   const hot = { perSecond: 1, unreachable: [], tables: [{ ...traffic, ...units }], partitions: [], keys };
-  const lines = topLines({ ...nodes, health: healthOf(nodes, TOPOLOGY), hot }, 16);
+  const lines = topLines({ ...nodes, health: healthOf(nodes, TOPOLOGY), partitionCount: 8, hot }, 16);
   expect(lines).toHaveLength(16);
   expect(lines[4]).toMatch(/^c +c +unreachable +- /);
   expect(lines[9]).toMatch(/^chat +1,235 +0 +10% +617 +0 +2.5$/);
@@ -154,9 +154,26 @@ it("covey top fits the screen, lists unhealthy nodes first and prints no control
   expect(lines[12]).toMatch(/^chat +1,235 +0 +10% +1 +id=\\u001b\[2J\\n$/);
   expect(lines[13]).toContain("hidden: needs dynamodb:Scan");
   const insights = [{ ...keys[0], throttled: true }];
-  expect(topLines({ ...nodes, health: healthOf(nodes, TOPOLOGY), hot: { ...hot, insights } }).at(-1)).toMatch(
-    /^chat +1,235 +0 +10% +throttled +id=\\u001b/,
+  expect(
+    topLines({
+      ...nodes,
+      health: healthOf(nodes, TOPOLOGY),
+      partitionCount: 8,
+      hot: { ...hot, insights },
+    }).at(-1),
+  ).toMatch(/^chat +1,235 +0 +10% +throttled +id=\\u001b/);
+});
+
+it("covey top says that partitions without a leader are idle, unless a node may be the reason", () => {
+  const hot = { perSecond: 0, unreachable: [], tables: [], partitions: [], keys: [] };
+  const secondLine = (nodes: ReturnType<typeof cluster>, partitionCount: number) =>
+    topLines({ ...nodes, health: healthOf(nodes, TOPOLOGY), partitionCount, hot })[1];
+  const leaders = cluster().nodes.reduce((sum, { details }) => sum + details!.leaders, 0);
+  expect(secondLine(cluster(), 64)).toBe(
+    `${64 - leaders} of 64 partitions are idle, and will elect a leader at the next request.`,
   );
+  expect(secondLine(cluster(), leaders)).toContain("requests/s");
+  expect(secondLine(cluster(DOWN), 64)).toContain("requests/s");
 });
 
 it("covey doctor suggests splitting partitions if there are too few, and the health summary mentions a split in progress", () => {

@@ -85,7 +85,7 @@ it("covey split shows the progress of a partition split already under way, and w
   const ended = run();
   await expect
     .poll(() => output)
-    .toContain("splitting: 5 of 8 partitions, waiting for a to copy partition 1\n");
+    .toContain("splitting: 1 of 4 partitions split, on the way to 8, waiting for a to copy partition 1\n");
   await nodes.set("a", topology(20, 8));
   await ended;
 });

@@ -50,5 +50,7 @@ it("covey status shows the actual number of replicas, not only the desired one",
 
 it("covey status shows the progress of a partition split, and what it is waiting for", () => {
   const split = { count: 256, isCanceled: false, waitingFor: "b to reply" };
-  expect(linesOf({ split })).toContain("splitting: 128 of 256 partitions, waiting for b to reply");
+  expect(linesOf({ split })).toContain(
+    "splitting: 0 of 128 partitions split, on the way to 256, waiting for b to reply",
+  );
 });

@@ -3,7 +3,7 @@ import { ActionIcon, Button, Menu, Table, Text, VisuallyHidden } from "@mantine/
 import { KebabHorizontalIcon } from "@primer/octicons-react";
 import { useState } from "react";
 import { isLarge } from "../../../node/admin/api/node-groups.js";
-import type { NodeRow } from "../../../node/admin/api/summary.js";
+import { idleNote, type NodeRow } from "../../../node/admin/api/summary.js";
 import type { Cluster, ClusterNode } from "../../api/cluster.js";
 import { formatBytes, formatCompact, formatDuration, formatLatency } from "../../components/format.js";
 import { NodeList, RowName } from "../../components/node-list.js";
@@ -24,16 +24,19 @@ const STATS: Readonly<Record<string, (node: ClusterNode) => string | number | un
   Memory: ({ load }) => load && formatBytes(load.memoryBytes),
 };
 
-export function NodeTable({ cluster: { nodes } }: { readonly cluster: Cluster }) {
+export function NodeTable({ cluster: { nodes, topology } }: { readonly cluster: Cluster }) {
   const [change, setChange] = useState<Change>();
   const rebalance = () =>
     setChange({ title: "Rebalance", action: "Rebalance", plan: { change: "rebalance" } });
   return (
     <Panel
       title="Nodes"
-      description={
-        isLarge(nodes) && "Problems come first. A group shows its worst p99, CPU, disk and uptime."
-      }
+      description={[
+        isLarge(nodes) && "Problems come first. A group shows its worst p99, CPU, disk and uptime.",
+        idleNote(nodes, topology.partitions.length),
+      ]
+        .filter(Boolean)
+        .join(" ")}
       pb={6}
       actions={
         <Button variant="default" size="xs" onClick={rebalance}>

@@ -2,6 +2,7 @@
 import { Alert, Card, Grid, Group, Stack, Table, Text } from "@mantine/core";
 import { AlertIcon } from "@primer/octicons-react";
 import { memo, useMemo, useState, type CSSProperties } from "react";
+import { idleNote } from "../../../node/admin/api/summary.js";
 import { isLarge } from "../../../node/admin/api/node-groups.js";
 import { healthOf } from "../../../node/admin/api/summary.js";
 import { useAddress } from "../../api/address.js";
@@ -129,7 +130,7 @@ function Holdings({
   const leads = new Map<string, number>();
   for (const { nodeId } of leaders) leads.set(nodeId, (leads.get(nodeId) ?? 0) + 1);
   return (
-    <Panel title="Nodes" pb={6}>
+    <Panel title="Nodes" description={idleNote(nodes, partitions.length)} pb={6}>
       <NodeList
         nodes={nodes}
         head={

@@ -95,11 +95,26 @@ export function healthOf({ nodes }: Pick<RouteOutput<"nodes">, "nodes">, topolog
   return { level: "healthy", sentence: `${up} and all data is available${changes}.` };
 }
 
-/** Returns, for example, "splitting: 5 of 8 partitions, waiting for n1 to copy partition 1". */
-export function describeSplit(split: NonNullable<Topology["split"]>, partitionCount: number): string {
+type Split = NonNullable<Topology["split"]>;
+
+/** `share` is from 0 to 1. */
+export function splitProgress({ count }: Split, partitionCount: number): { text: string; share: number } {
+  const [done, total] = [partitionCount - count / 2, count / 2];
+  return { text: `${done} of ${total} partitions split, on the way to ${count}`, share: done / total };
+}
+
+/** Returns, for example, "splitting: 1 of 4 partitions split, on the way to 8, waiting for n1 to copy partition 1". */
+export function describeSplit(split: Split, partitionCount: number): string {
   const doing = split.isCanceled ? "canceling the split" : "splitting";
   const reason = split.waitingFor && `, waiting for ${split.waitingFor}`;
-  return `${doing}: ${partitionCount} of ${split.count} partitions${reason}`;
+  return `${doing}: ${splitProgress(split, partitionCount).text}${reason}`;
+}
+
+/** Explains why the nodes lead fewer partitions than there are. It is undefined if they do not, or if a node is not up. */
+export function idleNote(nodes: RouteOutput<"nodes">["nodes"], partitionCount: number): string | undefined {
+  const idle = partitionCount - nodes.reduce((total, { details }) => total + (details?.leaders ?? 0), 0);
+  if (idle <= 0 || nodes.some((node) => conditionOf(node) !== "up")) return undefined;
+  return `${idle} of ${partitionCount} partitions ${idle === 1 ? "is" : "are"} idle, and will elect a leader at the next request.`;
 }
 
 export interface UpgradeState {

@@ -270,9 +270,32 @@ it("the event log keeps its earlier events when hundreds of nodes die together",
   const names = Array.from({ length: 300 }, (_, i) => `n${i}`);
   const viewOf = (state: Member["state"]) => ({
     nodes: new Map(names.map((name) => [name, { name, state, draining: false, diskProblem: "" }])),
-    ...{ isMoving: false, hasLostMajority: false, tables: new Map() },
+    ...{
+      isMoving: false,
+      partitionCount: 4,
+      splitCount: undefined,
+      hasLostMajority: false,
+      tables: new Map(),
+    },
   });
   const log = new EventLog(1, "n0", viewOf("alive"));
   log.observe(2, viewOf("dead"), () => true);
   expect(log.events).toHaveLength(1 + names.length);
+});
+
+it("the event log tells when a split begins, ends or is canceled, also if no view shows it under way", () => {
+  const viewOf = (partitionCount: number, splitCount?: number) => ({
+    ...{ nodes: new Map(), isMoving: false, hasLostMajority: false, tables: new Map() },
+    ...{ partitionCount, splitCount },
+  });
+  const log = new EventLog(1, "n0", viewOf(4));
+  for (const view of [viewOf(4, 8), viewOf(5, 8), viewOf(6), viewOf(6, 8), viewOf(8), viewOf(8), viewOf(16)])
+    log.observe(2, view);
+  expect(log.events.slice(1).map(({ message }) => message)).toEqual([
+    "A split into 8 partitions has begun.",
+    "The split was canceled, and the cluster has 6 partitions.",
+    "A split into 8 partitions has begun.",
+    "The split has ended, and the cluster has 8 partitions.",
+    "The split has ended, and the cluster has 16 partitions.",
+  ]);
 });
