@@ -32,7 +32,12 @@ export function App({ connection }: { readonly connection: Connection }) {
     return <SignIn connection={connection} lastError={signInError} />;
   return (
     <ClientsContext value={clients} key={credentials?.accessKeyId}>
-      <Layout connection={connection} isReachable={isReachable} isSignedIn={data.verifiesSignatures} />
+      <Layout
+        connection={connection}
+        region={data.region}
+        isReachable={isReachable}
+        isSignedIn={data.verifiesSignatures}
+      />
     </ClientsContext>
   );
 }

@@ -43,18 +43,20 @@ const SCHEMES = [
 
 interface LayoutProps {
   readonly connection: Connection;
+  /** Undefined until the node belongs to a cluster. */
+  readonly region: string | undefined;
   readonly isReachable: boolean;
   readonly isSignedIn: boolean;
 }
 
-export function Layout({ connection, isReachable, isSignedIn }: LayoutProps) {
+export function Layout({ connection, region, isReachable, isSignedIn }: LayoutProps) {
   const { path } = useAddress();
   const [isMenuOpen, menu] = useDisclosure();
   const main = useRef<HTMLElement>(null);
   const current = Object.values(PAGES)
     .flat()
     .find((page) => page.path === path);
-  useDocumentTitle(`${current?.title ?? "Not found"} · Covey`);
+  useDocumentTitle([current?.title ?? "Not found", region, "Covey"].filter(Boolean).join(" · "));
   const shownPath = useRef(path);
   useEffect(() => {
     if (shownPath.current === path) return;
@@ -85,7 +87,12 @@ export function Layout({ connection, isReachable, isSignedIn }: LayoutProps) {
             aria-expanded={isMenuOpen}
           />
           <Logo />
-          <Text c="dimmed" visibleFrom="sm" ml="xs" truncate>
+          {region !== undefined && (
+            <Text fw={500} ml="xs" title="This cluster's region" truncate>
+              {region}
+            </Text>
+          )}
+          <Text c="dimmed" visibleFrom="sm" truncate>
             {location.host}
           </Text>
           <Group ml="auto" gap="xs" wrap="nowrap" miw={0}>

@@ -1,4 +1,4 @@
-import { Anchor, Box, Button, Group, Table, Text } from "@mantine/core";
+import { Anchor, Button, Table, Text } from "@mantine/core";
 import { CheckCircleIcon } from "@primer/octicons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -12,10 +12,12 @@ import { ItemViewer } from "../../components/items/item-viewer.js";
 import { FoldedValue } from "../../components/items/value.js";
 import { differences, preview, valueIn } from "../../components/items/values.js";
 import { Panel } from "../../components/page.js";
+import { PagedList } from "../../components/paged-list.js";
 import { Empty, Loaded } from "../../components/states.js";
 
-const CONFLICTS_MAX = 50;
+const CONFLICTS_MAX = 200;
 const ATTRIBUTES_MAX = 6;
+const COLUMNS = ["Key", "Time", "Won by", "Attribute", "Loser", "Winner", "Whole item"];
 
 /** `region` is this cluster's. The whole stream is read, so this does not poll. */
 export function Conflicts({ name, region }: Readonly<Record<"name" | "region", string>>) {
@@ -47,11 +49,22 @@ export function Conflicts({ name, region }: Readonly<Record<"name" | "region", s
                 {!hasBothImages(table) &&
                   ". Winners and losers are shown only if the table's stream has NEW_AND_OLD_IMAGES."}
               </Text>
-              <Box component="ul" m={0} p={0} style={{ listStyle: "none" }}>
-                {latest.map((conflict) => (
-                  <Entry key={conflict.id} conflict={conflict} table={table} region={region} onShow={show} />
+              <PagedList
+                noun="conflicts"
+                rows={latest}
+                nameOf={(conflict) =>
+                  [
+                    keyValuesOf(conflict, table).join(" / "),
+                    conflict.region,
+                    ...differencesOf(conflict, table).map(({ path }) => path.join(".")),
+                  ].join("\n")
+                }
+                head={COLUMNS.map((title) => (
+                  <Table.Th key={title}>{title}</Table.Th>
                 ))}
-              </Box>
+              >
+                {(conflict) => <Entry key={conflict.id} conflict={conflict} table={table} onShow={show} />}
+              </PagedList>
             </>
           )
         }
@@ -76,87 +89,72 @@ function hasBothImages({ StreamSpecification }: TableDescription): boolean {
   return StreamSpecification?.StreamViewType === "NEW_AND_OLD_IMAGES";
 }
 
+function keyValuesOf({ key }: Conflict, table: TableDescription): string[] {
+  return keySchemaOf(table).attributes.map(({ name, type }) => key[name]![type]!);
+}
+
+/** The attributes in which the loser and the winner differ. */
+function differencesOf({ key, loser, winner }: Conflict, table: TableDescription) {
+  return hasBothImages(table) ? differences(loser, winner).filter(({ path }) => !valueIn(key, path[0]!)) : [];
+}
+
 interface EntryProps {
   readonly conflict: Conflict;
   readonly table: TableDescription;
-  readonly region: string;
   readonly onShow: (item: Item) => void;
 }
 
-function Entry(props: EntryProps) {
-  const { conflict, table } = props;
-  const values = keySchemaOf(table).attributes.map(({ name, type }) => conflict.key[name]![type]!);
+/** One row for each of the first attributes that differ. */
+function Entry({ conflict, table, onShow }: EntryProps) {
+  const values = keyValuesOf(conflict, table);
   const [item, item2] = values;
-  return (
-    <Box component="li" py="sm" style={{ borderTop: "1px solid var(--mantine-color-default-border)" }}>
-      <Group gap="xs" justify="space-between" align="baseline">
-        <Anchor
-          fw={500}
-          href={addressOf("/items", { table: table.TableName, key: item, item, item2 })}
-          style={{ overflowWrap: "anywhere" }}
-        >
-          {values.map((S) => preview({ S }, 80)).join(" / ")}
-        </Anchor>
-        <Text size="xs" c="dimmed">
-          {formatDate(conflict.timeMs)}
-        </Text>
-      </Group>
-      {hasBothImages(table) && <Comparison {...props} />}
-    </Box>
-  );
-}
-
-/** The first attributes in which the loser and the winner differ. */
-function Comparison({ conflict, region, onShow }: EntryProps) {
-  const { key, loser, winner } = conflict;
-  const rows = differences(loser, winner).filter(({ path }) => !valueIn(key, path[0]!));
-  const heading = (title: string, item: Item | undefined) => (
-    <Table.Th>
-      {item === undefined ? (
-        `${title}: deleted`
-      ) : (
-        <Anchor
-          component="button"
-          type="button"
-          inherit
-          ta="left"
-          title="Show the whole item"
-          onClick={() => onShow(item)}
-        >
-          {title}
-        </Anchor>
+  const all = differencesOf(conflict, table);
+  const rows = all.length === 0 ? [undefined] : all.slice(0, ATTRIBUTES_MAX);
+  const whole = (title: string, image: Item | undefined) =>
+    image === undefined ? (
+      <Text size="xs" c="dimmed">
+        The {title} is a deletion
+      </Text>
+    ) : (
+      <Anchor component="button" type="button" size="xs" display="block" onClick={() => onShow(image)}>
+        Show the {title}
+      </Anchor>
+    );
+  return rows.map((row, i) => (
+    <Table.Tr key={JSON.stringify(row?.path)} className="covey-difference">
+      {i === 0 && (
+        <>
+          <Table.Td rowSpan={rows.length} miw={120}>
+            <Anchor fw={500} href={addressOf("/items", { table: table.TableName, key: item, item, item2 })}>
+              {values.map((S) => preview({ S }, 80)).join(" / ")}
+            </Anchor>
+            {all.length > rows.length && (
+              <Text size="xs" c="dimmed">
+                {counted(all.length - rows.length, "more attribute")} not shown
+              </Text>
+            )}
+          </Table.Td>
+          <Table.Td rowSpan={rows.length} miw={120}>
+            {formatDate(conflict.timeMs)}
+          </Table.Td>
+          <Table.Td rowSpan={rows.length} miw={100}>
+            {conflict.region}
+          </Table.Td>
+        </>
       )}
-    </Table.Th>
-  );
-  return (
-    <Table className="covey-difference" mt={6} verticalSpacing={2} withRowBorders={false}>
-      {rows.length > ATTRIBUTES_MAX && (
-        <Table.Caption>and {counted(rows.length - ATTRIBUTES_MAX, "more attribute")}</Table.Caption>
+      <Table.Td miw={100}>{row?.path.join(".")}</Table.Td>
+      <Table.Td miw={140} data-change={row && "removed"}>
+        {row && <FoldedValue value={row.before} />}
+      </Table.Td>
+      <Table.Td miw={140} data-change={row && "added"}>
+        {row && <FoldedValue value={row.after} />}
+      </Table.Td>
+      {i === 0 && (
+        <Table.Td rowSpan={rows.length} miw={150}>
+          {hasBothImages(table) && whole("loser", conflict.loser)}
+          {hasBothImages(table) && whole("winner", conflict.winner)}
+        </Table.Td>
       )}
-      <Table.Thead>
-        <Table.Tr>
-          <Table.Th w="24%" pl={0}>
-            Attribute
-          </Table.Th>
-          {heading(`Loser from ${region}`, loser)}
-          {heading(`Winner from ${conflict.region}`, winner)}
-        </Table.Tr>
-      </Table.Thead>
-      <Table.Tbody>
-        {rows.slice(0, ATTRIBUTES_MAX).map(({ path, before, after }) => (
-          <Table.Tr key={JSON.stringify(path)}>
-            <Table.Td component="th" scope="row" fw={400} ta="left" pl={0}>
-              {path.join(".")}
-            </Table.Td>
-            <Table.Td data-change="removed">
-              <FoldedValue value={before} />
-            </Table.Td>
-            <Table.Td data-change="added">
-              <FoldedValue value={after} />
-            </Table.Td>
-          </Table.Tr>
-        ))}
-      </Table.Tbody>
-    </Table>
-  );
+    </Table.Tr>
+  ));
 }

@@ -96,13 +96,19 @@ describe("the Regions page", needs("chromium"), () => {
     });
     await page.getByRole("button", { name: "Refresh" }).click();
     await page.getByText("2 conflicts").waitFor();
-    const entry = (name: string) =>
-      page.getByRole("listitem").filter({ has: page.getByRole("link", { name }) });
-    expect(await entry("changed").getByRole("cell").allInnerTexts()).toEqual([MARKUP, "ship today"]);
-    await entry("removed").getByText("Winner from us-east-1: deleted").waitFor();
+    const entry = (name: string) => page.getByRole("row").filter({ has: page.getByRole("link", { name }) });
+    const cells = await entry("changed").getByRole("cell").allInnerTexts();
+    expect(cells.slice(2, 6)).toEqual(["us-east-1", "note", MARKUP, "ship today"]);
+    await entry("removed").getByText("The winner is a deletion").waitFor();
+    await page.getByRole("banner").getByText("eu-west-1").waitFor();
+    expect(await page.title()).toBe("Regions · eu-west-1 · Covey");
     await expectAccessible(page);
     await saveScreenshots(page, "regions-conflicts");
-    await entry("removed").getByRole("button", { name: "Loser from eu-west-1" }).click();
+    await entry("removed").getByRole("button", { name: "Show the loser" }).click();
     await page.getByRole("dialog").getByText("keep it").waitFor();
+
+    const filtered = await covey.open(`/regions?table=${TableName}&filter=remo`);
+    await filtered.getByRole("link", { name: "removed" }).waitFor();
+    expect(await filtered.getByRole("link", { name: "changed" }).count()).toBe(0);
   });
 });
