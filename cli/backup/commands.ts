@@ -45,7 +45,7 @@ export function addBackupCommands(
   program.commandsGroup("Back up and restore:");
   const backup = program.command("backup").description("create, list, describe, verify and delete backups");
   addBackupSubcommands(backup, run, adminOption);
-  add(backup, "jobs", "list the running backups, restores, imports, exports and verifications", [
+  addAdminOnly(backup, "jobs", "list the running backups, restores, imports, exports and verifications", [
     "covey backup jobs",
   ])
     .addOption(outputOption())
@@ -53,7 +53,7 @@ export function addBackupCommands(
     .action((options: AdoptOptions) =>
       report(import("./handlers.js").then(({ listJobs }) => listJobs(context, options))),
     );
-  add(backup, "cancel <id>", "cancel one of those jobs, by its id or its ARN", [
+  addAdminOnly(backup, "cancel <id>", "cancel one of those jobs, by its id or its ARN", [
     "covey backup cancel 01893456000000-0a1b2c3d",
   ])
     .addOption(yesOption())
@@ -61,7 +61,7 @@ export function addBackupCommands(
     .action((id: string, options: AdoptOptions) =>
       report(import("./handlers.js").then(({ cancelJob }) => cancelJob(context, id, options))),
     );
-  add(backup, "adopt-store", "forget all backups, and continue with a new, empty object store", [
+  addAdminOnly(backup, "adopt-store", "forget all backups, and continue with a new, empty object store", [
     "covey backup adopt-store --yes",
   ])
     .addOption(yesOption())
@@ -69,7 +69,7 @@ export function addBackupCommands(
     .action((options: AdoptOptions) =>
       report(import("./handlers.js").then(({ adoptStore }) => adoptStore(context, options))),
     );
-  add(backup, "skip-last <table>", "finish deleting a table without waiting for its last backup", [
+  addAdminOnly(backup, "skip-last <table>", "finish deleting a table without waiting for its last backup", [
     "covey backup skip-last orders",
   ])
     .addOption(yesOption())
@@ -162,6 +162,13 @@ function addBackupSubcommands(backup: Command, run: Run, adminOption: () => Opti
     .action((table: string, name: string, options: DataOptions) =>
       run(options, ({ backups }, session) => backups.remove(session, table, name, options)),
     );
+}
+
+/** Keeps the options of the DynamoDB endpoint out of the help. `adminOnly` explains them to anyone who passes one. */
+function addAdminOnly(...definition: Parameters<typeof add>): Command {
+  const command = add(...definition);
+  for (const option of command.options) option.hideHelp(/^--(endpoint|profile|region)$/.test(option.long!));
+  return command;
 }
 
 function timeoutOption(): Option {

@@ -13,13 +13,18 @@ export function add(
 ): Command {
   const command = parent.command(usage).description(description).optionsGroup("Connection:");
   command
-    .option(
-      "--endpoint <url>",
-      "DynamoDB endpoint (AWS_ENDPOINT_URL, or the profile's endpoint_url); default: the node on this machine",
-    )
+    .addOption(endpointOption())
     .option("--profile <name>", "AWS profile with the endpoint, region and credentials (AWS_PROFILE)")
     .option("--region <name>", "region to sign for (AWS_REGION, or the profile's); default: us-east-1");
   return withConnectionOptions(command).optionsGroup("Options:").addHelpText("after", examplesText(examples));
+}
+
+/** It has no default value, because `endpointOf` must see whether it was given. */
+export function endpointOption(): Option {
+  return new Option(
+    "--endpoint <url>",
+    "DynamoDB endpoint (AWS_ENDPOINT_URL, or the profile's endpoint_url); default: the node on this machine",
+  );
 }
 
 export function outputOption(): Option {

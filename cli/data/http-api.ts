@@ -41,6 +41,9 @@ export interface Endpoint {
   readonly clock: Clock;
 }
 
+/** Until an endpoint is in here, a failure more likely means a wrong address than a restart, and is not retried for long. */
+const HAS_RESPONDED = new WeakSet<Endpoint>();
+
 /** How long a call keeps trying. Without it, a call makes three attempts, as the AWS SDK does, or ends at a timeout. */
 export interface RetryOptions {
   readonly forMs: number;
@@ -83,7 +86,8 @@ export class HttpApi implements DynamoApi {
         if (!(error instanceof ApiError)) throw error;
         isUncertain ||= !isRead(name, input) && mayHaveRun(error);
         const isLast =
-          (attempt >= ATTEMPTS_MIN || error.code === "Timeout") && clock.monotonicMs() >= deadlineMs;
+          (attempt >= ATTEMPTS_MIN || error.code === "Timeout") &&
+          (clock.monotonicMs() >= deadlineMs || !HAS_RESPONDED.has(this.#endpoint));
         if (isLast || !error.isTransient || (isUncertain && NOT_REPEATABLE.test(name)))
           // A later attempt that was refused says nothing about an earlier one.
           throw isUncertain ? new UncertainWrite(error.code, error.message, error) : error;
@@ -127,6 +131,7 @@ export class HttpApi implements DynamoApi {
         throw new ApiError(code, message);
       },
     );
+    HAS_RESPONDED.add(this.#endpoint);
     const get = (name: string): string | undefined => reply.headers[name.toLowerCase()]?.toString();
     return parseResponse<Name>(reply.status, { get }, reply.body.toString());
   }

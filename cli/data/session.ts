@@ -31,32 +31,47 @@ export interface Session extends DataContext {
   readonly retryingApi: (retry: RetryOptions) => DynamoApi;
 }
 
+/** Reads the AWS environment variables and configuration files. */
+function awsConfig(profile: string | undefined): DynamoDBClient["config"] {
+  // The SDK is bundled, so its notice about the Node.js versions that later releases need does not concern the user.
+  process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] ??= "true";
+  // This client sends nothing. Its logger drops the warning that a profile overrides AWS_ACCESS_KEY_ID.
+  const drop = (): void => undefined;
+  const logger = { debug: drop, info: drop, warn: drop, error: drop };
+  return new DynamoDBClient({ logger, ...(profile && { profile }) }).config;
+}
+
+/** Resolves to a command's DynamoDB endpoint, as "host:port" or a URL. Rejects with CommandError. */
+export async function endpointOf(
+  { endpoint, profile = process.env["AWS_PROFILE"] }: Pick<DataOptions, "endpoint" | "profile">,
+  { httpAddress }: Pick<DataContext, "httpAddress">,
+): Promise<string> {
+  const configured = async (): Promise<string | undefined> =>
+    await awsConfig(profile)
+      .serviceConfiguredEndpoint?.()
+      .catch((error: Error) => {
+        throw new CommandError(error.message);
+      });
+  const address = endpoint ?? (await withVariable("AWS_PROFILE", profile, configured)) ?? httpAddress;
+  if (!/^https?:/.test(withScheme(address)) || !URL.canParse(withScheme(address)))
+    throw new CommandError(`the endpoint "${address}" is not a URL such as http://127.0.0.1:8000`);
+  return address;
+}
+
+function withScheme(address: string): string {
+  return address.includes("://") ? address : `http://${address}`;
+}
+
 /** Runs `work` with a session, and closes its connections. Rejects with the result of `explain`. */
 export async function withSession(
   options: DataOptions,
   context: DataContext,
   work: (session: Session) => Promise<void>,
 ): Promise<void> {
-  // The SDK is bundled, so its notice about the Node.js versions that later releases need does not concern the user.
-  process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] ??= "true";
   const { side, profile = process.env["AWS_PROFILE"] } = options;
-  // This client sends nothing. It only reads the AWS environment variables and configuration files. Its logger drops the
-  // warning that a profile overrides AWS_ACCESS_KEY_ID.
-  const drop = (): void => undefined;
-  const { config } = new DynamoDBClient({
-    logger: { debug: drop, info: drop, warn: drop, error: drop },
-    ...(profile && { profile }),
-  });
-  const configured = async (): Promise<string | undefined> =>
-    await config.serviceConfiguredEndpoint?.().catch((error: Error) => {
-      throw new CommandError(error.message);
-    });
-  const address =
-    options.endpoint ?? (await withVariable("AWS_PROFILE", profile, configured)) ?? context.httpAddress;
-  const given = address.includes("://") ? address : `http://${address}`;
-  if (!/^https?:/.test(given) || !URL.canParse(given))
-    throw new CommandError(`the endpoint "${address}" is not a URL such as http://127.0.0.1:8000`);
-  const { host } = new URL(given);
+  const config = awsConfig(profile);
+  const address = await endpointOf(options, context);
+  const { host } = new URL(withScheme(address));
   const awsRegion = AWS_HOST.exec(host)?.[1];
 
   // A cluster's secret, keys and certificate authority do not apply to DynamoDB itself.
@@ -98,9 +113,13 @@ export async function withSession(
 }
 
 /** Rejects with CommandError if there is no such table or replica. */
-export async function describeTable({ api, region }: Session, name: string): Promise<TableDescription> {
+export async function describeTable(
+  { api, region }: Session,
+  name: string,
+  signal?: AbortSignal,
+): Promise<TableDescription> {
   try {
-    const { Table } = await api.call("DescribeTable", { TableName: name });
+    const { Table } = await api.call("DescribeTable", { TableName: name }, signal);
     if (Table === undefined) throw new CommandError("the endpoint does not serve the DynamoDB API");
     requireRegion(Table, region);
     return Table;

@@ -1,5 +1,6 @@
 /** `covey table …`. Commands that change a table return when the change is complete. */
-import type { TableDescription } from "../dynamodb/api.js";
+import { ApiError, hasCode, type TableDescription } from "../dynamodb/api.js";
+import { describeLeftOut } from "../dynamodb/index-coverage.js";
 import { formatKeySchema, keySchemaOf, parseKeyAttributes } from "../dynamodb/keys.js";
 import {
   addIndexChange,
@@ -8,6 +9,7 @@ import {
   createTable,
   deleteTable,
   emptyTable,
+  findTable,
   listTables,
   removeIndexChange,
   setTtl,
@@ -16,14 +18,18 @@ import {
   type IndexDefinition,
   type StreamView,
   type TableChange,
+  type VectorIndexDefinition,
   type Waiting,
 } from "../dynamodb/tables.js";
+import type { Row } from "../dynamodb/values.js";
 import { CommandError } from "../command-context.js";
 import { counted, escapeControls, formatBytes } from "../format.js";
 import type { DataOptions } from "./context.js";
 import { printRow, printRows } from "./output.js";
 import { confirmOrStop, describeTable, explain, type Session } from "./session.js";
 import { formatVectorIndex, parseVectorIndex } from "./vector-index.js";
+
+const DESCRIPTIONS_IN_FLIGHT = 16;
 
 export interface TableOptions extends DataOptions {
   /** How long to wait for each change to complete, in milliseconds. */
@@ -44,9 +50,41 @@ export interface TableOptions extends DataOptions {
   readonly deletionProtection?: boolean;
 }
 
-export async function list(session: Session, { output }: DataOptions): Promise<void> {
-  const rows = (await listTables(session.api)).map((name) => ({ name }));
-  await printRows(session, [rows], { output, columns: ["name"] });
+/** Only the readable form describes the tables, because that takes a request for each. */
+export async function list(session: Session, options: DataOptions): Promise<void> {
+  const names = await listTables(session.api);
+  const output = options.output ?? (session.stdout().isTTY ? "table" : "jsonl");
+  if (output !== "table")
+    return await printRows(session, [names.map((name) => ({ name }))], { output, columns: ["name"] });
+  const rows: Row[] = [];
+  for (let i = 0; i < names.length; i += DESCRIPTIONS_IN_FLIGHT)
+    rows.push(
+      ...(await Promise.all(
+        names.slice(i, i + DESCRIPTIONS_IN_FLIGHT).map((name) => summaryOf(session, name)),
+      )),
+    );
+  await printRows(session, [rows], { output, columns: ["name", "status", "key", "items", "size"] });
+}
+
+/** Has only the name if the table is gone, or if the user may not describe it. */
+async function summaryOf({ api }: Session, name: string): Promise<Row> {
+  const table = await findTable(api, name).catch((error: Error) =>
+    hasCode(error, "AccessDeniedException") ? undefined : Promise.reject(error),
+  );
+  if (table?.KeySchema === undefined) return { name, status: table?.TableStatus };
+  const indexes = [table.GlobalSecondaryIndexes, table.LocalSecondaryIndexes, table.VectorIndexes].flatMap(
+    (some = []) => some.map(({ IndexName }) => IndexName),
+  );
+  const replicas = (table.Replicas ?? []).map(({ RegionName }) => RegionName);
+  return {
+    name,
+    status: table.TableStatus,
+    key: formatKeySchema(keySchemaOf(table)),
+    items: (table.ItemCount ?? 0).toLocaleString("en"),
+    size: formatBytes(table.TableSizeBytes ?? 0),
+    ...(indexes.length > 0 && { indexes: indexes.join() }),
+    ...(replicas.length > 0 && { replicas: replicas.join() }),
+  };
 }
 
 export async function create(session: Session, name: string, options: TableOptions): Promise<void> {
@@ -108,12 +146,13 @@ export async function update(session: Session, name: string, options: TableOptio
   const added = options.addIndex?.map(parseIndex) ?? [];
   const table = await describeTable(session, name);
 
-  const changes: [done: string, input: TableChange][] = [];
+  const changes: [done: string, input: TableChange, added?: IndexDefinition | VectorIndexDefinition][] = [];
   for (const index of removeIndex)
     changes.push([`removed index "${index}"`, removeIndexChange(table, index)]);
-  for (const index of added) changes.push([`added index "${index.name}"`, addIndexChange(table, index)]);
+  for (const index of added)
+    changes.push([`added index "${index.name}"`, addIndexChange(table, index), index]);
   for (const index of options.addVectorIndex?.map(parseVectorIndex) ?? [])
-    changes.push([`added vector index "${index.name}"`, addVectorIndexChange(index)]);
+    changes.push([`added vector index "${index.name}"`, addVectorIndexChange(index), index]);
   if (stream !== undefined) changes.push([`set the stream to ${stream}`, streamChange(streamView(stream))]);
   if (deletionProtection !== undefined)
     changes.push([
@@ -129,15 +168,29 @@ export async function update(session: Session, name: string, options: TableOptio
   if (ttl) losses.push(`delete items once the time in "${ttl}" has passed`);
   if (losses.length > 0)
     await confirmOrStop(session, options, `For table "${name}", ${losses.join(" and ")}?`);
-  for (const [done, input] of changes) {
+  for (const [done, input, index] of changes) {
     await session.api.call("UpdateTable", { ...input, TableName: name });
     await untilActive(session.api, name, waiting(session, options));
     session.note(done);
+    if (index !== undefined) await noteLeftOut(session, table, index);
   }
   await updateReplicas(session, name, options);
   if (ttl === undefined) return;
   await setTtl(session.api, name, ttl || undefined);
   session.note(ttl ? `items now expire at the time in "${ttl}"` : "items do not expire");
+}
+
+/** The index exists by now, so the command succeeds even if its user may not scan the table. */
+async function noteLeftOut(
+  { api, note }: Session,
+  table: TableDescription,
+  index: IndexDefinition | VectorIndexDefinition,
+): Promise<void> {
+  const text = await describeLeftOut(api, table, index).catch((error: unknown) => {
+    if (!(error instanceof ApiError)) throw error;
+    return `cannot tell whether it leaves items out, because a scan failed with ${error.code}`;
+  });
+  if (text !== undefined) note(escapeControls(text));
 }
 
 async function updateReplicas(session: Session, name: string, options: TableOptions): Promise<void> {

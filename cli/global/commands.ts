@@ -2,7 +2,13 @@
 import { InvalidArgumentError, type Command } from "commander";
 import { adderOf } from "../cluster/commands.js";
 import { report } from "../command-context.js";
-import { add as addDataCommand, outputOption, typedOption, yesOption } from "../data/flags.js";
+import {
+  add as addDataCommand,
+  endpointOption,
+  outputOption,
+  typedOption,
+  yesOption,
+} from "../data/flags.js";
 import { durationOption } from "../duration.js";
 import { withOutputOption } from "../inspect/commands.js";
 import type * as handlers from "./handlers.js";
@@ -41,7 +47,8 @@ function addRegionCommands(region: Command, context: GlobalContext): void {
       "--manage",
       "let each region change and delete the other's replicas, as Terraform and --remove-replica do",
     );
-  withEndpoint(link, context)
+  link
+    .addOption(endpointOption())
     .option(
       "--url <url,...>",
       "where the other cluster's nodes reach this one; default: the endpoint",
@@ -64,12 +71,10 @@ function addRegionCommands(region: Command, context: GlobalContext): void {
   withOutputOption(add("list", "list this cluster's links, and check each", ["covey region list"])).action(
     action("list", context),
   );
-  withEndpoint(
-    add("unlink <region>", "delete a link and its user, in this cluster only", [
-      "covey region unlink eu-west-1 --yes",
-    ]),
-    context,
-  )
+  add("unlink <region>", "delete a link and its user, in this cluster only", [
+    "covey region unlink eu-west-1 --yes",
+  ])
+    .addOption(endpointOption())
     .option("--force", "also remove the region from all tables, and give up the writes that it has not sent")
     .addOption(yesOption())
     .action(action("unlink", context));
@@ -104,7 +109,7 @@ function addTableCommands(global: Command, context: GlobalContext): void {
   const verify = add("verify <table>", "compare all items in two regions, also while they are written", [
     "covey global verify orders --peer-admin 127.0.0.1:8090 --peer-endpoint 127.0.0.1:8010",
   ]);
-  withPeer(withEndpoint(verify, context).addOption(timeout())).action(action("verify", context));
+  withPeer(verify.addOption(endpointOption()).addOption(timeout())).action(action("verify", context));
   add("resync <table>", "end a gap: all regions send all items again, and deleted items can come back", [
     "covey global resync orders --yes",
   ])
@@ -125,10 +130,6 @@ function action(name: keyof typeof handlers, context: GlobalContext) {
     )[name];
     await report(handler(context, ...(given as never[])));
   };
-}
-
-function withEndpoint(command: Command, { httpAddress }: GlobalContext): Command {
-  return command.option("--endpoint <host:port>", "DynamoDB endpoint of any node, or its URL", httpAddress);
 }
 
 function withPeer(command: Command): Command {

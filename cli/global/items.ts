@@ -10,7 +10,7 @@ import type { Item } from "../dynamodb/api.js";
 import { readConflicts } from "../dynamodb/conflicts.js";
 import { rowOf, type Row } from "../dynamodb/values.js";
 import { counted } from "../format.js";
-import { blamePeer, peerOf, type ClusterOptions, type GlobalContext, type PairOptions } from "./options.js";
+import { blamePeer, peerOf, type GlobalContext, type OwnOptions, type PairOptions } from "./options.js";
 import { replicaIn, untilSent } from "./tables.js";
 
 const ROWS_PER_PAGE = 100;
@@ -86,15 +86,15 @@ export function verify(
   );
 }
 
-async function openSide(job: Job, session: Session, table: string, options: ClusterOptions & JobOptions) {
+async function openSide(job: Job, session: Session, table: string, options: OwnOptions & JobOptions) {
   const admin = new RetryingAdmin(session, options);
-  const state = await admin.call("regions", undefined);
+  const state = await admin.call("regions", undefined, job.signal);
   const api = job.apiOf(session);
-  const description = await describeTable({ ...session, api }, table);
+  const description = await describeTable({ ...session, api }, table, job.signal);
   // Otherwise a forgotten flag would compare a region with itself.
   if (description.Replicas?.some(({ RegionName }) => RegionName === state.region))
     throw new CommandError(
-      `the admin port ${options.admin} belongs to ${state.region}, but the endpoint ${options.endpoint} does not`,
+      `the admin port ${options.admin} belongs to ${state.region}, but the endpoint ${session.endpoint} does not`,
     );
   return { admin, state, api, table, description };
 }

@@ -13,8 +13,11 @@ export interface ClusterOptions extends DataOptions {
   readonly serverName?: string | undefined;
 }
 
+/** As the command line gives them. `endpointOf` finds a missing endpoint. */
+export type OwnOptions = DataOptions & Omit<ClusterOptions, "endpoint">;
+
 /** The second cluster has the same flags, after `--peer-`. */
-export type PairOptions = ClusterOptions & {
+export type PairOptions = OwnOptions & {
   readonly [Name in keyof ClusterOptions as `peer${Capitalize<Name>}`]: ClusterOptions[Name];
 };
 

@@ -2,15 +2,17 @@
 import { AdminClient, AdminError } from "../admin/admin-client.js";
 import { CommandError } from "../command-context.js";
 import { Connection } from "../connection.js";
-import { confirmOrStop } from "../data/session.js";
+import { confirmOrStop, endpointOf } from "../data/session.js";
 import { escapeLines, formatDuration, table } from "../format.js";
 import { jsonOf, type InspectOptions } from "../inspect/options.js";
 import type { Grant } from "./link-user.js";
 import { linkClusters, openCluster } from "./link.js";
-import { peerOf, type ClusterOptions, type GlobalContext, type PairOptions } from "./options.js";
+import { peerOf, type GlobalContext, type OwnOptions, type PairOptions } from "./options.js";
 
-export async function link({ print }: GlobalContext, options: PairOptions & Grant): Promise<void> {
-  for (const line of await linkClusters(options, peerOf(options), options)) print(escapeLines(`${line}\n`));
+export async function link(context: GlobalContext, options: PairOptions & Grant): Promise<void> {
+  const own = { ...options, endpoint: await endpointOf(options, context) };
+  for (const line of await linkClusters(own, peerOf(options), options))
+    context.print(escapeLines(`${line}\n`));
 }
 
 export async function list({ print }: GlobalContext, options: InspectOptions): Promise<void> {
@@ -39,9 +41,9 @@ export async function list({ print }: GlobalContext, options: InspectOptions): P
 export async function unlink(
   context: GlobalContext,
   region: string,
-  options: ClusterOptions & { readonly force?: true },
+  options: OwnOptions & { readonly force?: true },
 ): Promise<void> {
-  const cluster = await openCluster(options);
+  const cluster = await openCluster({ ...options, endpoint: await endpointOf(options, context) });
   const { force } = options;
   const used = cluster.tables.filter(
     ({ replicas }) => force && replicas.some((one) => one.region === region),

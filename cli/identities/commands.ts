@@ -1,7 +1,8 @@
 /** `covey user` and `covey role`. They use the IAM and STS API on a node's DynamoDB endpoint, as the AWS CLI does (U5). */
 import type { Command } from "commander";
 import { withConnectionOptions } from "../connection-flags.js";
-import type { ConnectionOptions } from "../connection.js";
+import type { DataOptions } from "../data/context.js";
+import { endpointOption } from "../data/flags.js";
 import { durationOption } from "../duration.js";
 import { escapeLines } from "../format.js";
 import { CommandError, type CommandContext } from "../command-context.js";
@@ -34,16 +35,14 @@ export function addIdentityCommands(
   const under =
     (parent: Command): Add =>
     (usage, description, run) => {
-      const command = parent
-        .command(usage)
-        .description(description)
-        .option("--endpoint <host:port>", "DynamoDB endpoint of any node, or its URL", context.httpAddress);
+      const command = parent.command(usage).description(description).addOption(endpointOption());
       return withConnectionOptions(command).action(async (...given) => {
         const { Connection } = await import("../connection.js");
-        const options = command.opts<ConnectionOptions & { endpoint: string }>();
-        const iam = new IamClient(options.endpoint, Connection.of(options));
+        const { endpointOf } = await import("../data/session.js");
+        const options = command.opts<DataOptions>();
         return report(
-          run(iam, ...(given as never))
+          endpointOf(options, context)
+            .then((endpoint) => run(new IamClient(endpoint, Connection.of(options)), ...(given as never)))
             .then(escapeLines)
             .then(context.print),
         );

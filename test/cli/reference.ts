@@ -12,10 +12,16 @@ const NODE_COMMANDS = ["start", "dev"];
 /** An option that at least this many commands have is described only once. */
 const COMMON_MIN = 12;
 
-export async function commandReference(): Promise<string> {
+/** Returns the commands that `covey --help` lists, with all their options. */
+export async function topCommands(): Promise<Command[]> {
   const program = createProgram(() => Promise.reject(new Error("no node is started here")));
   const top = program.createHelp().visibleCommands(program);
   for (const command of top) await defineNow(command);
+  return top;
+}
+
+export async function commandReference(): Promise<string> {
+  const top = await topCommands();
   const rows = top.flatMap(withSubcommands).flatMap((command) => optionsOf(command).map(optionRow));
   const common = new Set(rows.filter((row) => rows.filter((other) => other === row).length >= COMMON_MIN));
   const groups = [...new Set(top.map((command) => command.helpGroup()))];
@@ -69,7 +75,7 @@ function afterword(command: Command): string {
     .trim();
 }
 
-function withSubcommands(command: Command): Command[] {
+export function withSubcommands(command: Command): Command[] {
   return [command, ...command.commands.flatMap(withSubcommands)];
 }
 
@@ -83,7 +89,7 @@ function optionsOf(command: Command): Option[] {
   );
 }
 
-function nameOf(command: Command): string {
+export function nameOf(command: Command): string {
   return command.parent === null ? command.name() : `${nameOf(command.parent)} ${command.name()}`;
 }
 

@@ -9,6 +9,8 @@ import { explain, type Session } from "../session.js";
 /** As shells report a command that Ctrl-C ended. */
 const EXIT_INTERRUPTED = 130;
 const SIGNALS = ["SIGINT", "SIGTERM"] as const;
+/** How long the work may take to stop by itself. Checkpoints are safe against a crash. */
+const STOP_MS_MAX = 5_000;
 /** How often a note about something that lasts is repeated. */
 const NOTE_MS = 15_000;
 
@@ -64,7 +66,11 @@ export class Job {
 
   /** Rejects with CommandError for an expected failure, whose message ends with the result of `onFailure`. */
   async run(work: () => Promise<void>, onFailure: (error: unknown) => string = () => ""): Promise<void> {
-    const interrupt = (): void => this.#stopper.abort(new CommandError("interrupted", EXIT_INTERRUPTED));
+    const interrupt = (name: NodeJS.Signals): void => {
+      this.#stopper.abort(new CommandError("interrupted", EXIT_INTERRUPTED));
+      // Not every request can be aborted. This handler is gone by then, so the signal ends the process.
+      setTimeout(() => process.kill(process.pid, name), STOP_MS_MAX).unref();
+    };
     for (const name of SIGNALS) process.once(name, interrupt);
     try {
       await work();
@@ -127,7 +133,7 @@ export class Job {
     const { endpoint, side } = this.#origins.get(error as object) ?? this.#session;
     const failure = explain(error, endpoint, side);
     if (!(error instanceof ApiError && failure instanceof CommandError)) return failure;
-    // A transient error gets here only after --timeout.
+    // A transient error gets here only after --timeout, or if the endpoint has never responded.
     return new CommandError(failure.message, error.isTransient ? EXIT_TIMEOUT : failure.exitCode);
   }
 }
