@@ -29,6 +29,7 @@ const POLL_MS = 250;
 const RESTART_BACKOFF = { minMs: 250, maxMs: 10_000, resetAfterMs: 60_000 };
 /** Stands in for the metrics of a node that has none, so that the alert for nodes that are not ready fires. */
 const NOT_READY_METRICS = "# TYPE covey_ready gauge\ncovey_ready 0\n";
+const HELD = "waiting for this machine's other nodes to tell whether it is leaving its cluster";
 const UNUSED = "node is no longer a member, and its directory is unused";
 
 /** A node that has not left the cluster. */
@@ -38,8 +39,10 @@ interface Slot {
   child: Child | undefined;
   /** Why no process is running. */
   reason: string;
-  /** The node has no cluster yet, and starts once it is known whether the machine stays in its own. */
+  /** The node has no cluster yet, and starts once the first node has one. */
   isWaiting: boolean;
+  /** A first node without a cluster gets no way to join while the machine may be leaving. It serves only its admin port. */
+  isHeld: boolean;
   /** The node has been in a cluster. */
   hasEntered: boolean;
   hasLeft: boolean;
@@ -95,13 +98,13 @@ class Supervisor implements Running {
     const surplus = plans.filter(({ isSurplus }) => isSurplus).map(({ config }) => config.name);
     if (surplus.length > 0)
       this.#logger.warn({ nodes: surplus }, "cores was lowered: these nodes hand over their data and leave");
-    // A first node that has left would join again, although the others may still be leaving.
     const mayBeLeaving = this.#isAlwaysRestarted && plans.some((plan) => plan.hasCluster && !plan.isSurplus);
     this.#slots = plans.map((plan) => ({
       plan,
       child: undefined,
-      reason: `waiting for ${plan.core > 1 ? config.name : "another node of this machine"} to enter its cluster`,
-      isWaiting: !plan.hasCluster && (plan.core > 1 || mayBeLeaving),
+      reason: `waiting for ${config.name} to enter its cluster`,
+      isWaiting: plan.core > 1 && !plan.hasCluster,
+      isHeld: plan.core === 1 && !plan.hasCluster && mayBeLeaving,
       hasEntered: plan.hasCluster,
       hasLeft: false,
       restarts: 0,
@@ -140,7 +143,7 @@ class Supervisor implements Running {
       slot.hasEntered ||= (slot.child?.state.membership ?? "none") !== "none";
       // A machine that is leaving, or that the cluster refuses, must not bring in new nodes.
       if (slot.isWaiting && isStaying(first)) this.#launch(slot);
-      else if (slot.isWaiting && slot.plan.core === 1) this.#followOthers(slot);
+      if (slot.isHeld) this.#followOthers(slot);
       if (slot.plan.core > 1 && slot.child?.state.membership === "left" && !slot.hasLeft) {
         slot.hasLeft = true;
         slot.child.stop();
@@ -150,28 +153,23 @@ class Supervisor implements Running {
     }
   }
 
-  /** Starts a first node that has no cluster. If the machine is leaving, it gets no way to join, and serves only its admin port. */
+  /** Restarts a held node so that it joins, once another node turns out to be staying, or all had been removed before. */
   #followOthers(first: Slot): void {
-    const others = this.#slots.filter(({ isWaiting, plan }) => !isWaiting && !plan.isSurplus);
-    const states = others.flatMap(({ child }) => child?.state ?? []);
-    if (others.length > 0 && !states.some(({ membership }) => isStaying(membership))) {
-      if (!states.some(isLeavingForSure)) return;
-      const { config } = first.plan;
-      this.#logger.warn(
-        { child: config.name },
-        "this machine is leaving its cluster, so the node does not join",
-      );
-      first.plan = { ...first.plan, config: { ...config, seeds: [], expect: 0, gossipPort: 0 } };
-      first.hasLeft = true;
-    }
-    this.#launch(first);
+    const others = this.#slots.filter((slot) => slot !== first && !slot.isWaiting && !slot.plan.isSurplus);
+    const memberships = others.map(({ child }) => child && currentMembership(child.state));
+    first.hasLeft ||= memberships.some((membership) => membership === "leaving" || membership === "left");
+    if (!memberships.some(isStaying) && (others.length > 0 || first.hasLeft)) return;
+    first.isHeld = first.hasLeft = false;
+    first.child?.stop();
   }
 
   #launch(slot: Slot): void {
     if (this.#isStopping) return;
     const startedMs = this.#clock.monotonicMs();
+    const { isHeld } = slot;
+    const config = { ...slot.plan.config, ...(isHeld && { seeds: [], expect: 0, gossipPort: 0 }) };
     const child = new Child(this.#clock, {
-      plan: () => ({ ...slot.plan, release: RELEASE }),
+      plan: () => ({ ...slot.plan, config, release: RELEASE }),
       problems: (probe) => this.#problems(probe),
       metrics: () => this.#metrics(),
       drain: (timeoutMs) => this.#drainAll((one) => one.drain(timeoutMs)),
@@ -179,12 +177,13 @@ class Supervisor implements Running {
     });
     slot.child = child;
     slot.isWaiting = false;
-    this.#logger.info({ child: slot.plan.config.name, pid: child.pid }, "node started");
+    this.#logger.info({ child: config.name, pid: child.pid }, "node started");
     const run = child.ended.then(async (exit) => {
       slot.child = undefined;
       slot.reason = `ended with ${exit.how}`;
       if (this.#clock.monotonicMs() - startedMs > RESTART_BACKOFF.resetAfterMs) slot.restarts = 0;
-      await this.#handleExit(slot, exit);
+      if (isHeld && !slot.isHeld) this.#launch(slot);
+      else await this.#handleExit(slot, exit);
       this.#runs.delete(run);
       return exit;
     });
@@ -225,16 +224,16 @@ class Supervisor implements Running {
     why = new StartError("removed", "all nodes of this machine have left the cluster"),
   ): void {
     this.#slots = this.#slots.filter((other) => other !== slot);
-    if (this.#slots.every(({ isWaiting, plan }) => isWaiting && plan.core > 1)) this.#refuse(why);
+    if (this.#slots.every(({ isWaiting }) => isWaiting)) this.#refuse(why);
   }
 
   /** Returns why a probe fails on any node. The first node's own reasons are as it would give them alone. */
   async #problems(probe: Probe): Promise<string[]> {
     if (this.#isStopping && probe !== "liveness") return ["the nodes are stopping"];
     await Promise.all(this.#children().map((child) => child.refresh()));
-    return this.#slots.flatMap(({ plan, child, reason, hasLeft }) => {
+    return this.#slots.flatMap(({ plan, child, reason, hasLeft, isHeld }) => {
       if (plan.core > 1 && (hasLeft || child?.state.membership === "left")) return [];
-      if (hasLeft && probe !== "liveness") return [DECOMMISSIONED];
+      if (isHeld && probe !== "liveness") return [hasLeft ? DECOMMISSIONED : HELD];
       const problems = child?.state.problems[probe] ?? (probe === "liveness" ? [] : [reason]);
       return problems.map((problem) => (plan.core === 1 ? problem : `${plan.config.name}: ${problem}`));
     });
@@ -262,9 +261,9 @@ function isStaying(membership: NodeState["membership"] | undefined): boolean {
   return membership === "joining" || membership === "active";
 }
 
-/** A node that has not reached its cluster yet may have been removed long ago, and then the machine may be meant to join again. */
-function isLeavingForSure({ membership, health }: NodeState): boolean {
-  return membership === "left" || (membership === "leaving" && health >= Health.draining);
+/** Until a node has reached its cluster, it has only the topology that it stored, which may be from before a decommission. */
+function currentMembership({ membership, health }: NodeState): NodeState["membership"] | undefined {
+  return membership === "left" || health >= Health.draining ? membership : undefined;
 }
 
 /** Creates the data directory. If no secret is configured, all nodes use the one that a single node would keep there (K4). */

@@ -38,7 +38,7 @@ vi.mock("../../../cli/cores/child.js", () => ({
   },
 }));
 
-const childOf = (core: number) => children.find(({ calls }) => calls.plan().core === core);
+const childOf = (core: number) => children.findLast(({ calls }) => calls.plan().core === core);
 
 /** Starts two nodes. Each step resolves to the problem for which the supervisor exits, if it does. */
 async function startMachine(whenRemoved: "exit" | "wait", { hasFirstLeft = false } = {}) {
@@ -111,14 +111,17 @@ it("the supervisor of a machine's node processes fails if the cluster refuses to
   expect(await machine.ends(2, "store-fenced")).toBe("store-fenced");
 });
 
+const CANNOT_JOIN = { seeds: [], expect: 0, gossipPort: 0 };
+
 it("a first node that has left does not join again while the machine's other node is leaving", async () => {
   const machine = await startMachine("wait", { hasFirstLeft: true });
-  await machine.becomes(2, "leaving");
-  expect(childOf(1)).toBeUndefined();
-  await machine.becomes(2, "leaving", Health.ready);
   const { calls } = childOf(1)!;
-  expect(calls.plan().config).toMatchObject({ seeds: [], expect: 0, gossipPort: 0 });
+  // The other node's stored topology is from before the decommission.
+  await machine.becomes(2, "active", Health.unready);
+  expect(await calls.problems("readiness")).toContainEqual(expect.stringContaining("whether it is leaving"));
+  await machine.becomes(2, "leaving", Health.ready);
   expect(await machine.ends(2, "removed")).toBeUndefined();
+  expect(childOf(1)!.calls.plan().config).toMatchObject(CANNOT_JOIN);
   expect(await calls.problems("readiness")).toEqual(["decommissioned, waiting to be stopped"]);
   expect(await calls.problems("liveness")).toEqual([]);
 });
@@ -128,8 +131,9 @@ it.each(["stays", "was removed meanwhile"])(
   async (what) => {
     const machine = await startMachine("wait", { hasFirstLeft: true });
     await machine.becomes(2, "leaving");
+    expect(childOf(1)!.calls.plan().config).toMatchObject(CANNOT_JOIN);
     expect(
-      await (what === "stays" ? machine.becomes(2, "active") : machine.ends(2, "store-fenced")),
+      await (what === "stays" ? machine.becomes(2, "active", Health.ready) : machine.ends(2, "store-fenced")),
     ).toBeUndefined();
     expect(childOf(1)!.calls.plan().config.seeds).not.toEqual([]);
   },
