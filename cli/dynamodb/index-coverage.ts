@@ -41,7 +41,11 @@ export async function describeLeftOut(
     .sort((a, b) => b[1] - a[1])
     .map(([reason, count]) => `${number(count)} ${reason}`);
   if (reasons.length > REASONS_MAX) reasons.splice(REASONS_MAX, Infinity, "and others");
-  return `it leaves out ${number(leftOut)} of the ${ExclusiveStartKey ? "first " : ""}${number(total)} items: ${reasons.join("; ")}`;
+  const isUnfit = [...counts.keys()].some((reason) => !reason.startsWith("without "));
+  const consequence = isUnfit
+    ? `. Writes of such values fail from now on; "--remove-index ${index.name}" undoes that`
+    : "";
+  return `it leaves out ${number(leftOut)} of the ${ExclusiveStartKey ? "first " : ""}${number(total)} items: ${reasons.join("; ")}${consequence}`;
 }
 
 function whyLeftOut(item: Item, index: IndexDefinition | VectorIndexDefinition): string | undefined {

@@ -77,11 +77,11 @@ export async function detectFormat(
   if (options.format === "csv") return csvFormat(csvHeaderOf(head, target.key), table, options.types);
   const tables = tablesOfModel(head);
   if (tables) return modelFormat(tables, table.TableName!);
-  const side = sideFormatOf(head);
-  if (side) return side;
   const isIon = options.format === undefined && (extension === "ion" || ION_START.test(head.text));
   const found = isIon ? await checkedIon(head, options.within) : orProblem(() => jsonFormat(head, target));
   if (found && !(found instanceof InputError)) return found;
+  const side = sideFormatOf(head);
+  if (side) return side;
   if (options.format !== undefined && found === undefined) return objectsFormat(target);
   refuseKnown(TEXT_FORMATS, head.text);
   if (found) throw found;
@@ -98,7 +98,10 @@ function sideFormatOf(head: Head): Format | undefined {
   if (!head.isWhole || !head.text.startsWith("{")) return undefined;
   const [only, other] = sampleOf(head, new ValueSplitter("json"), 2);
   if (only === undefined || other !== undefined) return undefined;
-  if (/^\{\s*"name"\s*:\s*"DynamoDB-export"/.test(head.text)) return sideFormat("the manifest of a dump");
+  if (/^\{\s*"name"\s*:\s*"DynamoDB-export"/.test(head.text)) {
+    const listed = Array.from(head.text.matchAll(/"url"\s*:\s*"[^"]*\/([^"/]+)"/g), (match) => match[1]!);
+    return { ...sideFormat("the manifest of a dump"), listed };
+  }
   const table = definedTable(orProblem(() => parseQuickly(textOf(only))));
   return table === undefined ? undefined : sideFormat("the definition of a table", table);
 }

@@ -38,10 +38,13 @@ function base64Of(json: unknown): unknown {
   return btoa(bytes.map((byte: number) => String.fromCharCode(byte)).join(""));
 }
 
-/** Whether `next` is the page after `name`, as `data/0002.json` is after `data/0001.json`. */
+/** Whether `next` is the page after `name`, as `data/0002.json` is after `data/0001.json`. Other numbered files may be segments. */
 export function isNextPage(name: string, next: string | undefined): boolean {
   return (
     next !== name &&
-    next === name.replace(/\d+(?=\D*$)/, (digits) => String(Number(digits) + 1).padStart(digits.length, "0"))
+    next ===
+      name.replace(/(?<=^|\/)\d+(?=\.[^/]*$)/, (digits) =>
+        String(Number(digits) + 1).padStart(digits.length, "0"),
+      )
   );
 }

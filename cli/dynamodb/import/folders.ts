@@ -78,6 +78,6 @@ async function manifestText(file: InputFile): Promise<string> {
   return new TextDecoder().decode(bytes);
 }
 
-function baseOf(name: string): string {
+export function baseOf(name: string): string {
   return name.slice(name.lastIndexOf("/") + 1);
 }

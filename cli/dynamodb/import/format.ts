@@ -26,6 +26,8 @@ export interface Format {
   readonly table?: string | undefined;
   /** Set for a file that only describes the others. */
   readonly hasNoItems?: true;
+  /** The base names of the files that a manifest lists. */
+  readonly listed?: readonly string[];
   /** Set if the rest of the file may have the right items instead. Resolves to the final format, or rejects with InputError. */
   readonly confirm?: (whole: AsyncIterable<Uint8Array>) => Promise<Format>;
   newSplitter(): Splitter;

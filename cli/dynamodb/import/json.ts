@@ -57,7 +57,7 @@ export function objectsFormat(target: JsonTarget, first?: DocumentRecord): Forma
       const text = textOf(record);
       if (text.trim() === "") return undefined;
       const json = parseQuickly(text);
-      const defined = has(json, target.key) ? undefined : definedTable(json);
+      const defined = has(json, target.key) || has(json, "Item") ? undefined : definedTable(json);
       if (defined !== undefined) return void note(`skipped the definition of table ${quotedName(defined)}`);
       const own = unwrap(json, target.key) === json ? undefined : tableOf(record, json);
       if (own !== undefined && own !== expected)
@@ -212,7 +212,8 @@ function skipMember(
   if (name === key || name === "Item")
     throw new InputError("the item is not in an array, as the first ones are");
   if (!MORE_PAGES.test(name)) note(`skipped what is under ${quotedName(name)}`);
-  else if (!/^(null|\{\s*\})$/.test(textOf(record))) note(`it has ${name}, ${MORE_ITEMS}`);
+  else if (!/^(null|\{\s*\})$/.test(textOf(record)))
+    note(`it has ${name}, ${name === "UnprocessedKeys" ? "so it lacks their items" : MORE_ITEMS}`);
 }
 
 /** Returns the table that an element is for, or else the name of its array, which is empty at the top level. */

@@ -14,6 +14,7 @@ import type { TableDefinition } from "../tables.js";
 import { InputError } from "../values.js";
 import { contentOf, type Chunks, type Content, type Decoders, type InputFile } from "./content.js";
 import { asInputError, detectFormat, obviousFormat, type FormatOptions } from "./detect.js";
+import { baseOf } from "./folders.js";
 import { orProblem, quotedName, SAMPLE_RECORDS, type Format, type Head } from "./format.js";
 import { MORE_ITEMS } from "./json.js";
 import { mayBeModel, MODEL_BYTES_MAX, tablesOfModel } from "./workbench.js";
@@ -69,6 +70,11 @@ export class ItemReader {
     return hasNoItems && name;
   }
 
+  /** The base names of the files that this one lists. */
+  get listed(): readonly string[] {
+    return this.#inspected!.format.listed ?? [];
+  }
+
   /** Resolves to undefined unless the file is a NoSQL Workbench model. */
   modelTables(): Promise<TableDefinition[] | undefined> {
     return this.#look(async (content) => tablesOfModel(await fullHeadOf(content)));
@@ -114,6 +120,7 @@ export class ItemReader {
     after: FilePosition = { line: 0 },
   ): Promise<void> {
     const splitter = this.#inspected!.format.newSplitter();
+    if (this.sideFile) this.#note(`skipped, because it is ${this.sideFile}`);
     try {
       for await (const chunk of (await this.#open()).text) {
         this.#options.signal?.throwIfAborted();
@@ -208,13 +215,21 @@ export class ItemReader {
   }
 }
 
-/** Throws InputError if the inspected files are for different tables, or only describe files that are not among them. */
+/** Throws InputError if the inspected files are for different tables, or describe files that are not among them. */
 export function checkOneTable(readers: readonly ItemReader[]): void {
   const [first] = readers;
   if (first && readers.every(({ sideFile }) => sideFile))
     throw new InputError(
       `${first.file.name}: it is ${first.sideFile}, and has no items; nothing was imported`,
     );
+  const present = new Set(readers.map(({ file }) => baseOf(file.name)));
+  for (const { file, listed } of readers) {
+    const missing = listed.find((name) => !present.has(name));
+    if (missing !== undefined)
+      throw new InputError(
+        `${file.name} lists ${quotedName(missing)}, which is missing; nothing was imported`,
+      );
+  }
   const named = readers.filter(({ table }) => table !== undefined);
   const other = named.find(({ table }) => table !== named[0]!.table);
   if (other === undefined) return;

@@ -141,14 +141,22 @@ it("takes a dump's pages and side files, but not a definition alone or the dumps
   const schema = (TableName: string) =>
     JSON.stringify({ Table: { TableName, KeySchema: [], AttributeDefinitions: [] } });
   write("dump/a/schema.json", schema("a"));
-  write("dump/a/manifest", '{"name": "DynamoDB-export", "version": 3, "entries": [{"url": "s3://b/k"}]}');
+  write(
+    "dump/a/manifest",
+    '{"name": "DynamoDB-export", "version": 3, "entries": [{"url": "s3://b/k/0002.json"}]}',
+  );
   for (const id of [1, 2])
     write(`dump/a/data/000${id}.json`, JSON.stringify({ Items: [itemOf(id)], LastEvaluatedKey: keyOf(id) }));
   const notes = async (paths: string) => (await shell.run(`covey import paged ${paths} --key id:N`)).stderr;
   expect(await notes("dump/a/schema.json")).toContain("it is the definition of a table, and has no items");
   expect(await notes("dump")).toMatch(
-    /^created .*\ndump\/a\/data\/0002.json: it has LastEvaluatedKey.*\nimported 2 items/,
+    /^created .*\n.*0002.json: it has LastEvaluatedKey.*\n.*manifest: skipped.*\n.*schema.json: skipped.*\nimported 2 items/,
   );
+  expect(await notes("dump/a/manifest dump/a/data/0001.json")).toContain(
+    'lists "0002.json", which is missing',
+  );
+  write("both.json", JSON.stringify({ ...(JSON.parse(schema("a")) as object), Items: [itemOf(3)] }));
+  expect(await notes("both.json")).toContain("imported 1 item");
   write("dump/b/schema.json", schema("b"));
   expect(await notes("dump")).toContain('dump/a/schema.json defines "a", but dump/b/schema.json defines "b"');
 });
@@ -169,7 +177,7 @@ it("says which items a new index leaves out, and why", async () => {
     /^it leaves out 4 of the 5 items: 2 whose "v" has 3 dimensions, not 2; (?=.*1 without "v").*1 whose "v" is not a list/,
   );
   expect(await add("--add-index by_g=g:S")).toBe(
-    'it leaves out 3 of the 5 items: 2 without "g"; 1 whose "g" has the type N, not S',
+    'it leaves out 3 of the 5 items: 2 without "g"; 1 whose "g" has the type N, not S. Writes of such values fail from now on; "--remove-index by_g" undoes that',
   );
   expect(await add("--add-index by_id=id:N")).toBe('added index "by_id"');
   expect(await shell.ok("covey table list --output table")).toMatch(
