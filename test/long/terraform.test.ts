@@ -188,15 +188,15 @@ function workspace(files: Record<string, string>, environment: Record<string, st
     return output;
   };
   const reimport = async (...args: string[]) => {
-    const state = join(cwd, "terraform.tfstate");
-    const resources = (JSON.parse(readFileSync(state, "utf8")) as State).resources.filter(
-      ({ mode }) => mode === "managed",
-    );
+    const state = JSON.parse(readFileSync(join(cwd, "terraform.tfstate"), "utf8")) as State;
+    // The provider has no import for items.
+    const kept = state.resources.filter(({ type }) => type === "aws_dynamodb_table_item");
+    const resources = state.resources.filter((one) => one.mode === "managed" && !kept.includes(one));
     const blocks = resources.map(({ type, name, instances: [instance] }) => {
       const id = (IMPORT_IDS[type] ?? ["id"]).map((part) => instance!.attributes[part] ?? part).join("");
       return `import {\n to = ${type}.${name}\n id = ${JSON.stringify(id)}\n}\n`;
     });
-    rmSync(state);
+    write("terraform.tfstate", JSON.stringify({ ...state, resources: kept }));
     write("imports.tf", blocks.join(""));
     expect(await apply(...args)).toMatch(
       new RegExp(`${resources.length} imported, 0 added, \\d changed, 0 destroyed`),
@@ -470,6 +470,7 @@ describe("OpenTofu with the AWS provider", needs("opentofu"), () => {
       const replica = { others: [REGION], recovery: "ENABLED", tags: ["team"] };
 
       await apply(GLOBAL_TABLE!);
+      await reimport();
       expect(await both()).toEqual([table, replica]);
 
       writeProviders(plain);
@@ -479,7 +480,6 @@ describe("OpenTofu with the AWS provider", needs("opentofu"), () => {
 
       await apply(GLOBAL_TABLE!.replace("recovery = true", "recovery = false") + REPLICA_TAG);
       expect(await both()).toEqual([table, { ...replica, recovery: "DISABLED", tags: ["site", "team"] }]);
-      await reimport();
 
       await apply(GLOBAL_TABLE!.replace(/replica \{[^}]*\}/, ""));
       await expect.poll(both).toEqual([{ ...table, others: [] }, undefined]);
