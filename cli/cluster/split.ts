@@ -4,7 +4,6 @@ import { FailoverClient } from "../admin/failover-client.js";
 import { CommandError, type CommandContext } from "../command-context.js";
 import { Connection } from "../connection.js";
 import { counted, formatBytes, formatDuration } from "../format.js";
-import { splitAdvice } from "../health/findings.js";
 import { describeWarnings } from "../inspect/status.js";
 import { isAtRest, untilEnded, type ChangeOptions } from "./member-change.js";
 
@@ -80,8 +79,9 @@ async function follow(
   const after = await untilEnded(cluster, hasEnded, timeout, context);
   const joining = after.members.some(({ state }) => state === "joining");
   const rebalance = joining ? ['Nothing has moved, because a node is joining. Run "covey rebalance".'] : [];
-  context.print(describeWarnings([...rebalance, ...splitAdvice(after)]));
-  context.print(`the cluster has ${counted(after.partitions.length, "partition")}\ndone\n`);
+  const again = after.needsSplit === true ? '; for this many nodes, run "covey split" again' : "";
+  context.print(describeWarnings(rebalance));
+  context.print(`the cluster has ${counted(after.partitions.length, "partition")}${again}\ndone\n`);
 }
 
 async function cancel(

@@ -95,9 +95,10 @@ async function readVector(
     throw new InputError(`table "${TableName}" has no item with the key ${key.join(" ")}`);
   const vector = vectorIn(item, index);
   if (vector !== undefined) return { item, vector };
-  throw new InputError(
-    `the item has no vector of ${index.Dimensions} dimensions in ${index.VectorAttribute!.AttributeName}`,
-  );
+  const name = index.VectorAttribute!.AttributeName!;
+  const length = item[name]?.L?.length ?? index.Dimensions;
+  const found = length === index.Dimensions ? "" : `, but a list of ${length}`;
+  throw new InputError(`the item has no vector of ${index.Dimensions} dimensions in ${name}${found}`);
 }
 
 function parseVector(text: string): AttributeValue[] {

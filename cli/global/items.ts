@@ -1,4 +1,5 @@
 /** `covey global conflicts` and `verify`, which read items. They reject with CommandError. */
+import { isDeepStrictEqual } from "node:util";
 import { RetryingAdmin } from "../backup/retrying-admin.js";
 import { CommandError } from "../command-context.js";
 import type { DataOptions } from "../data/context.js";
@@ -27,6 +28,7 @@ export function conflicts(
     const { TableArn, LatestStreamArn, StreamSpecification: stream } = table;
     if (LatestStreamArn === undefined) throw new CommandError(`"${name}" is not a global table`);
     const row = (item: Item | undefined) => (item ? rowOf(item, options.dynamodbJson === true) : null);
+    const output = options.output ?? (session.stdout().isTTY ? "table" : "jsonl");
     const view = stream?.StreamViewType ?? "";
     const found = readConflicts(session.api, LatestStreamArn, {
       sinceMs: context.clock.wallMs() - options.since,
@@ -40,16 +42,38 @@ export function conflicts(
           ...((winner ?? view.includes("NEW")) && { winner: row(winner) }),
           ...((loser ?? view.includes("OLD")) && { loser: row(loser) }),
         };
-        rows.push({ time: new Date(timeMs).toISOString(), key: row(key), region, ...images });
+        const whole = { time: new Date(timeMs).toISOString(), key: row(key)!, region, ...images };
+        rows.push(output === "table" ? brief(whole) : whole);
         if (++count % ROWS_PER_PAGE === 0) yield rows.splice(0);
       }
       yield rows;
     }
-    await printRows(session, pages(), { output: options.output, columns: ["time", "key", "region"] });
+    const columns = ["time", "key", output === "table" ? "won by" : "region"];
+    await printRows(session, pages(), { output, columns });
     session.note(
       `found ${counted(count, "conflict")} that ${TableArn!.split(":")[3]} lost; other regions list their own`,
     );
   });
+}
+
+type Images = Partial<Record<"winner" | "loser", Row | null>>;
+
+/** A terminal has room only for the attributes that differ. */
+function brief({ time, key, region, ...images }: { time: string; key: Row; region: string } & Images): Row {
+  const own = (image: Row | null | undefined, other: Row | null | undefined) => {
+    if (!image) return image === null ? "(deleted)" : "";
+    const same = { ...other, ...key };
+    return Object.fromEntries(
+      Object.entries(image).filter(([name, value]) => !isDeepStrictEqual(value, same[name])),
+    );
+  };
+  return {
+    time: time.replace(".000", ""),
+    key,
+    "won by": region,
+    loser: own(images.loser, images.winner),
+    winner: own(images.winner, images.loser),
+  };
 }
 
 export function verify(

@@ -43,7 +43,8 @@ export async function unlink(
   region: string,
   options: OwnOptions & { readonly force?: true },
 ): Promise<void> {
-  const cluster = await openCluster({ ...options, endpoint: await endpointOf(options, context) });
+  const endpoint = await endpointOf(options, context);
+  const cluster = await openCluster({ ...options, endpoint });
   const { force } = options;
   const used = cluster.tables.filter(
     ({ replicas }) => force && replicas.some((one) => one.region === region),
@@ -57,6 +58,10 @@ export async function unlink(
   if (await user?.delete()) context.print(`deleted the user ${user!.name}\n`);
   else if (!cluster.linkTo(region) && used.length === 0)
     throw new CommandError(`${cluster.region} has no link to ${region}`);
+  else if (user)
+    context.print(
+      `WARNING: ${endpoint} has no user ${user.name}. If that is not the endpoint of ${cluster.region}, the user's key still works: repeat the command with --endpoint.\n`,
+    );
   context.print(
     `unlinked ${region}; if that cluster still exists, run "covey region unlink ${cluster.region}" there\n`,
   );

@@ -104,7 +104,7 @@ export async function freeze(context: GlobalContext, name: string, options: Chan
   const { admin, state } = await open(name, options);
   await admin.call("globalFreeze", { table: name });
   context.print(
-    `${state.region} now refuses writes to "${name}"; run "covey global wait ${name}" there before you write elsewhere\n`,
+    `${state.region} now refuses writes to "${name}"; run "covey global wait ${name} --admin ${options.admin}" before you write elsewhere\n`,
   );
 }
 

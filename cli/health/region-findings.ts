@@ -93,7 +93,8 @@ function linkTroubles({ region: here, nowMs }: RegionStatus, replicas: Replicas)
 }
 
 function cannotSend(replicas: Replicas, reason: string | undefined): string {
-  return `${namesOf(replicas)} cannot be sent to ${replicas[0]!.region}: ${reason}.`;
+  const start = `${replicas[0]!.region}: `;
+  return `${namesOf(replicas)} cannot be sent to ${reason?.startsWith(start) ? "" : start}${reason}.`;
 }
 
 function clockTroubles(replicas: Replicas): Trouble[] {

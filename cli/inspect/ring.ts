@@ -1,6 +1,7 @@
 /** `covey ring` shows which nodes hold each partition, or where one key lives. */
 import { PartitionMap } from "../../core/partition-map.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
+import { describeSplit } from "../../node/admin/api/summary.js";
 import { CommandError, type CommandContext } from "../command-context.js";
 import { counted, escapeControls, formatToken, namePartitions, table } from "../format.js";
 import { clientOf, jsonOf, type InspectOptions } from "./options.js";
@@ -15,12 +16,15 @@ export async function ring(
 ): Promise<void> {
   const isJson = options.output === "json";
   if (table === undefined) {
-    const partitions = partitionsOf(
-      ...(await clientOf(options).ask((node) =>
-        Promise.all([node.call("topology"), node.call("partitions")]),
-      )),
+    const [topology, live] = await clientOf(options).ask((node) =>
+      Promise.all([node.call("topology"), node.call("partitions")]),
     );
-    return print(isJson ? jsonOf(partitions) : describeRing(partitions) + summarizeNotes(partitions));
+    const partitions = partitionsOf(topology, live);
+    if (isJson) return print(jsonOf(partitions));
+    const split = topology.split
+      ? `\n${escapeControls(describeSplit(topology.split, partitions.length))}\n`
+      : "";
+    return print(describeRing(partitions) + summarizeNotes(partitions) + split);
   }
   if (key === undefined)
     throw new CommandError(`name a partition key after the table, as in "covey ring ${table} KEY"`);

@@ -12,13 +12,15 @@ const NOW_MS = 3_600_000;
 /** Five tables, of which the idle ones have not noticed yet that `west` is down. */
 const WEST_DOWN: RouteOutput<"regions"> = {
   ...{ region: "east", accountId: "0", clusterId: "c", nowMs: NOW_MS, links: [] },
-  tables: ["cannot connect", "cannot connect", "no reply", undefined, undefined].map((problem, i) => ({
-    ...{ name: `t${i}`, state: "ACTIVE", isFrozen: false, tombstoneBytes: 0, pendingSettings: [] },
-    replicas: [
-      { region: "west", state: "ACTIVE", hasGap: false, sentUntilMs: 0, receivedUntilMs: 0, problem },
-      { region: "north", state: "ACTIVE", hasGap: false, sentUntilMs: NOW_MS, receivedUntilMs: NOW_MS },
-    ],
-  })),
+  tables: ["west: cannot connect", "west: cannot connect", "no reply", undefined, undefined].map(
+    (problem, i) => ({
+      ...{ name: `t${i}`, state: "ACTIVE", isFrozen: false, tombstoneBytes: 0, pendingSettings: [] },
+      replicas: [
+        { region: "west", state: "ACTIVE", hasGap: false, sentUntilMs: 0, receivedUntilMs: 0, problem },
+        { region: "north", state: "ACTIVE", hasGap: false, sentUntilMs: NOW_MS, receivedUntilMs: NOW_MS },
+      ],
+    }),
+  ),
 };
 
 /** Returns the output of both commands. The node has no routes other than those in `pages`. */

@@ -65,6 +65,15 @@ it("covey split keeps waiting if a node still reports the topology from before t
   expect(output).toMatch(/the cluster has 8 partitions\ndone\n$/);
 });
 
+it("covey split says if one split was not enough", async () => {
+  nodes.routes.set("/topology/split/start", () => {
+    void nodes.set("a", topology(20, 8, { needsSplit: true }));
+    return { epoch: 8 };
+  });
+  await run({ yes: true });
+  expect(output).toMatch(/8 partitions; for this many nodes, run "covey split" again\ndone\n$/);
+});
+
 it("covey split says that an interruption does not stop the split", async () => {
   nodes.routes.set("/topology/split/start", () => ({ epoch: 8 }));
   await expect(run({ yes: true, timeout: 50 })).rejects.toMatchObject({ exitCode: EXIT_TIMEOUT });
@@ -125,4 +134,5 @@ it("covey ring lists the partitions in token order while only some of them have 
     "2 0x80",
     "3 0xc0",
   ]);
+  expect(output).toContain("\n\nsplitting: 1 of 4 partitions split");
 });
