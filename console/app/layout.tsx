@@ -106,8 +106,10 @@ export function Layout({ connection, region, isReachable, isSignedIn }: LayoutPr
                 mr={4}
                 title="This cluster does not verify signatures, so anyone who reaches it has full access."
               >
-                <UnlockIcon size={14} />
-                <Text size="xs">Authentication is off</Text>
+                <UnlockIcon size={14} aria-label="Unsecured" />
+                <Text size="xs" visibleFrom="xs">
+                  Authentication is off
+                </Text>
               </Group>
             )}
             <SchemeMenu />

@@ -9,15 +9,17 @@ const FORMS = ["Plain JSON", "DynamoDB JSON"];
 
 /** Shows a whole item, read-only. It is closed while `item` is undefined. */
 export function ItemViewer({
+  title = "Item",
   item,
   onClose,
 }: {
+  readonly title?: string | undefined;
   readonly item: Item | undefined;
   readonly onClose: () => void;
 }) {
   const [form, setForm] = useState(FORMS[0]!);
   return (
-    <Drawer opened={item !== undefined} onClose={onClose} title="Item" size="xl">
+    <Drawer opened={item !== undefined} onClose={onClose} title={title} size="xl">
       <Stack align="stretch">
         <SegmentedControl
           aria-label="Show as"

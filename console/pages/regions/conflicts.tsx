@@ -18,11 +18,18 @@ import { Empty, Loaded } from "../../components/states.js";
 const CONFLICTS_MAX = 200;
 const ATTRIBUTES_MAX = 6;
 const COLUMNS = ["Key", "Time", "Won by", "Attribute", "Loser", "Winner", "Whole item"];
+/** A phone does without these. */
+const WIDE_COLUMNS = ["Time", "Won by"];
+
+interface Shown {
+  readonly title: string;
+  readonly item: Item;
+}
 
 /** `region` is this cluster's. The whole stream is read, so this does not poll. */
 export function Conflicts({ name, region }: Readonly<Record<"name" | "region", string>>) {
   const { dynamo } = useClients();
-  const [shown, show] = useState<Item>();
+  const [shown, show] = useState<Shown>();
   const query = useQuery({
     queryKey: ["conflicts", name],
     queryFn: ({ signal }) => latestConflicts(dynamo, name, signal),
@@ -44,13 +51,15 @@ export function Conflicts({ name, region }: Readonly<Record<"name" | "region", s
           ) : (
             <>
               <Text mb="xs">
-                {count > latest.length && `The latest ${latest.length} of `}
                 {counted(count, "conflict")}
+                {count > latest.length &&
+                  `. This list and its filter have the latest ${latest.length}, and "covey global conflicts" prints all`}
                 {!hasBothImages(table) &&
                   ". Winners and losers are shown only if the table's stream has NEW_AND_OLD_IMAGES."}
               </Text>
               <PagedList
                 noun="conflicts"
+                prefix="conflict-"
                 rows={latest}
                 nameOf={(conflict) =>
                   [
@@ -60,7 +69,9 @@ export function Conflicts({ name, region }: Readonly<Record<"name" | "region", s
                   ].join("\n")
                 }
                 head={COLUMNS.map((title) => (
-                  <Table.Th key={title}>{title}</Table.Th>
+                  <Table.Th key={title} visibleFrom={WIDE_COLUMNS.includes(title) ? "sm" : undefined}>
+                    {title}
+                  </Table.Th>
                 ))}
               >
                 {(conflict) => <Entry key={conflict.id} conflict={conflict} table={table} onShow={show} />}
@@ -69,7 +80,7 @@ export function Conflicts({ name, region }: Readonly<Record<"name" | "region", s
           )
         }
       </Loaded>
-      <ItemViewer item={shown} onClose={() => show(undefined)} />
+      <ItemViewer title={shown?.title} item={shown?.item} onClose={() => show(undefined)} />
     </Panel>
   );
 }
@@ -101,7 +112,7 @@ function differencesOf({ key, loser, winner }: Conflict, table: TableDescription
 interface EntryProps {
   readonly conflict: Conflict;
   readonly table: TableDescription;
-  readonly onShow: (item: Item) => void;
+  readonly onShow: (shown: Shown) => void;
 }
 
 /** One row for each of the first attributes that differ. */
@@ -116,7 +127,13 @@ function Entry({ conflict, table, onShow }: EntryProps) {
         The {title} is a deletion
       </Text>
     ) : (
-      <Anchor component="button" type="button" size="xs" display="block" onClick={() => onShow(image)}>
+      <Anchor
+        component="button"
+        type="button"
+        size="xs"
+        display="block"
+        onClick={() => onShow({ title: `The ${title}`, item: image })}
+      >
         Show the {title}
       </Anchor>
     );
@@ -124,7 +141,7 @@ function Entry({ conflict, table, onShow }: EntryProps) {
     <Table.Tr key={JSON.stringify(row?.path)} className="covey-difference">
       {i === 0 && (
         <>
-          <Table.Td rowSpan={rows.length} miw={120}>
+          <Table.Td rowSpan={rows.length} miw={{ base: 60, sm: 120 }}>
             <Anchor fw={500} href={addressOf("/items", { table: table.TableName, key: item, item, item2 })}>
               {values.map((S) => preview({ S }, 80)).join(" / ")}
             </Anchor>
@@ -134,19 +151,19 @@ function Entry({ conflict, table, onShow }: EntryProps) {
               </Text>
             )}
           </Table.Td>
-          <Table.Td rowSpan={rows.length} miw={120}>
+          <Table.Td rowSpan={rows.length} miw={120} visibleFrom="sm">
             {formatDate(conflict.timeMs)}
           </Table.Td>
-          <Table.Td rowSpan={rows.length} miw={100}>
+          <Table.Td rowSpan={rows.length} miw={100} visibleFrom="sm">
             {conflict.region}
           </Table.Td>
         </>
       )}
-      <Table.Td miw={100}>{row?.path.join(".")}</Table.Td>
-      <Table.Td miw={140} data-change={row && "removed"}>
+      <Table.Td miw={{ base: 70, sm: 100 }}>{row?.path.join(".")}</Table.Td>
+      <Table.Td miw={{ base: 90, sm: 140 }} data-change={row && "removed"}>
         {row && <FoldedValue value={row.before} />}
       </Table.Td>
-      <Table.Td miw={140} data-change={row && "added"}>
+      <Table.Td miw={{ base: 90, sm: 140 }} data-change={row && "added"}>
         {row && <FoldedValue value={row.after} />}
       </Table.Td>
       {i === 0 && (

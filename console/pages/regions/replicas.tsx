@@ -15,7 +15,7 @@ interface Row {
   readonly replica?: GlobalTable["replicas"][number];
 }
 
-const COLUMNS = ["Table", "Other region", "Sent up to", "Received up to", "State"];
+const COLUMNS = ["Table", "Other region", "Sent until", "Received until", "State"];
 
 const BADGES = {
   gap: ["Gap", "red"],

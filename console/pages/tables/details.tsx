@@ -71,6 +71,13 @@ function Summary({ table }: { readonly table: TableDescription }) {
             <KeyNames table={table} />
           </Scrollable>
         </Fact>
+        {table.Replicas && (
+          <Fact label="Other regions">
+            <Anchor href={addressOf("/regions", { table: table.TableName })}>
+              {table.Replicas.map(({ RegionName }) => RegionName).join(", ") || "None"}
+            </Anchor>
+          </Fact>
+        )}
         <Fact label="Created">{formatDate(table.CreationDateTime! * 1000)}</Fact>
       </Group>
       <Text size="xs" c="dimmed" ff="monospace" mt="md" style={{ overflowWrap: "anywhere" }}>

@@ -1,4 +1,4 @@
-import { Anchor, Button, Progress, Stack, Table, Text, VisuallyHidden } from "@mantine/core";
+import { Anchor, Button, Code, Progress, Stack, Table, Text, VisuallyHidden } from "@mantine/core";
 import { PlusIcon } from "@primer/octicons-react";
 import { useState } from "react";
 import type { TableDescription } from "../../../cli/dynamodb/api.js";
@@ -154,6 +154,9 @@ function AddDialog({ table, update, onClose }: AddProps) {
       <Text>The index holds all attributes. The table stays available while the index is backfilled.</Text>
       <NameField label="Index name" value={name} onChange={setName} />
       <KeyFields value={key} onChange={setKey} />
+      <Text size="xs" c="dimmed">
+        For a vector index, run <Code>covey table update --add-vector-index</Code>.
+      </Text>
     </ConfirmDialog>
   );
 }

@@ -99,6 +99,7 @@ function Row({ name }: { readonly name: string }) {
   ].flatMap<unknown>((list) => list ?? []).length;
   const features = [
     indexes > 0 && (indexes === 1 ? "1 index" : `${indexes} indexes`),
+    table.Replicas && "Global",
     table.StreamSpecification?.StreamEnabled && "Stream",
     table.DeletionProtectionEnabled && "Protected",
   ].filter((feature) => typeof feature === "string");

@@ -30,6 +30,7 @@ export function Settings({ table }: { readonly table: TableDescription }) {
         <Setting
           name="Stream"
           value={stream && STREAM_LABELS[stream]}
+          fixed={table.Replicas && "Needed by a global table"}
           turn={(on) => update(streamChange(on ? view : undefined))}
           off="Changes will no longer be recorded, and consumers will get no new records."
           on={
@@ -85,13 +86,15 @@ interface SettingProps {
   readonly name: string;
   /** Undefined if the setting is off. */
   readonly value: ReactNode;
+  /** Why the setting cannot be changed, if that is so. */
+  readonly fixed?: string | undefined;
   readonly turn: (on: boolean) => Promise<unknown>;
   /** The content of the dialog that turns the setting on, and the warning in the one that turns it off. */
   readonly on: ReactNode;
   readonly off: string;
 }
 
-function Setting({ name, value, turn, on, off }: SettingProps) {
+function Setting({ name, value, fixed, turn, on, off }: SettingProps) {
   const refreshing = useRefreshing();
   // The direction is fixed when the dialog opens, in case someone else changes the setting meanwhile.
   const [direction, setDirection] = useState<"on" | "off">();
@@ -102,12 +105,14 @@ function Setting({ name, value, turn, on, off }: SettingProps) {
         <Text fw={500}>{name}</Text>
         <Text c="dimmed" style={{ overflowWrap: "anywhere" }}>
           {value ?? "Off"}
+          {fixed && `. ${fixed}`}
         </Text>
       </Box>
       <Button
         variant="default"
         size="xs"
         flex="none"
+        disabled={fixed !== undefined}
         aria-label={`Turn ${next} ${name.toLowerCase()}`}
         onClick={() => setDirection(next)}
       >

@@ -80,7 +80,8 @@ function Neighbors({ table }: { readonly table: TableDescription }) {
             {(neighbors) =>
               neighbors.length === 0 ? (
                 <Empty icon={SearchIcon} title="No items match">
-                  Check the condition. The index has only the items that have a vector.
+                  {where && "Check the condition. "}The index has only the items that have a vector of its
+                  dimensions.
                 </Empty>
               ) : (
                 <ItemGrid

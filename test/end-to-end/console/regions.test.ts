@@ -13,6 +13,7 @@ import { hurriedContext } from "../../cli/admin-stand-in.js";
 import { needs } from "../../harness/requirements.js";
 import type { LocalNodes } from "../../support/local-nodes.js";
 import { tableRequest } from "../../support/tables.js";
+import { Shell } from "../support/shell.js";
 import { useNodes } from "../support/use-nodes.js";
 import { until } from "../support/waiting.js";
 import { expectAccessible, MARKUP, saveScreenshots, useConsole } from "./harness.js";
@@ -105,10 +106,21 @@ describe("the Regions page", needs("chromium"), () => {
     await expectAccessible(page);
     await saveScreenshots(page, "regions-conflicts");
     await entry("removed").getByRole("button", { name: "Show the loser" }).click();
-    await page.getByRole("dialog").getByText("keep it").waitFor();
+    await page.getByRole("dialog", { name: "The loser" }).getByText("keep it").waitFor();
 
-    const filtered = await covey.open(`/regions?table=${TableName}&filter=remo`);
+    const filtered = await covey.open(`/regions?table=${TableName}&conflict-filter=remo`);
     await filtered.getByRole("link", { name: "removed" }).waitFor();
     expect(await filtered.getByRole("link", { name: "changed" }).count()).toBe(0);
+    await filtered.getByRole("row", { name: /Replicating/ }).waitFor();
+
+    const shell = new Shell(covey.nodes.http[0]!);
+    onTestFinished(() => shell.remove());
+    const printed = await shell.ok(`covey global conflicts ${TableName} --output table`);
+    expect(printed).toMatch(/^time +key +won by +loser +winner$/m);
+    expect(printed).toMatch(/:\d\dZ +\{"pk":"removed"\} +us-east-1 +\{"note":"keep it"\} +\(deleted\)$/m);
+
+    const details = await covey.open(`/tables?table=${TableName}`);
+    await details.getByRole("link", { name: "us-east-1" }).waitFor();
+    expect(await details.getByRole("button", { name: "Turn off stream" }).isDisabled()).toBe(true);
   });
 });
