@@ -86,17 +86,22 @@ function altered(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, altered(member)]));
 }
 
+/** These are refused as in DynamoDB, after their types have been checked. */
+const WELL_TYPED: Json = {
+  WarmThroughput: {},
+  Update: { RegionName: "eu-west-1", TableClassOverride: "STANDARD" },
+};
+
 async function stateOf(operation: string, path: readonly string[]): Promise<string> {
   const using = samplesWith(operation, path);
   if (using.length === 0) {
-    // A restore refuses WarmThroughput as DynamoDB does, after it has checked the types.
-    const value = path.at(-1) === "WarmThroughput" ? {} : "x";
+    const value = WELL_TYPED[path.at(-1)!] ?? "x";
     const { error } = await outcomeOf(
       edited(samplesWith(operation, path.slice(0, -1))[0]!, path, () => value),
     );
     const isRefused =
       error?.code === "ValidationException" &&
-      /by this version of Covey|is not supported on .* via Restore/.test(error.message);
+      /by this version of Covey|is not supported on .* via (Restore|Import)/.test(error.message);
     return isRefused ? "refused" : "neither refused nor in a sample";
   }
   for (const sample of using) {

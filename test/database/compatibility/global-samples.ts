@@ -5,6 +5,7 @@ import { createTable } from "../../support/tables.js";
 
 const TableName = "Global";
 const RegionName = PEER.name;
+const Create = { RegionName, GlobalSecondaryIndexes: [{ IndexName: "global" }] };
 const Disassociate = { RegionName: "us-east-1", DisassociationMode: "WAIT_FOR_REPLICATION" };
 
 export async function addGlobalTable(node: SingleNode): Promise<SingleNode> {
@@ -15,10 +16,7 @@ export async function addGlobalTable(node: SingleNode): Promise<SingleNode> {
 }
 
 export const GLOBAL_SAMPLES: readonly (readonly [operation: string, request: Record<string, unknown>])[] = [
-  [
-    "UpdateTable",
-    { TableName: "Others", ReplicaUpdates: [{ Create: { RegionName } }], MultiRegionConsistency: "EVENTUAL" },
-  ],
+  ["UpdateTable", { TableName: "Others", ReplicaUpdates: [{ Create }], MultiRegionConsistency: "EVENTUAL" }],
   ["UpdateTable", { TableName, ReplicaUpdates: [{ Delete: { RegionName } }] }],
   ["UpdateTable", { TableName, ReplicaUpdates: [{ Disassociate }] }],
   ["UpdateTable", { TableName, DisassociationProtectionEnabled: true }],

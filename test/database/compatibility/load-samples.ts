@@ -10,10 +10,9 @@ type Samples = readonly (readonly [operation: string, request: Record<string, un
 const TableName = "Source";
 const ProvisionedThroughput = { ReadCapacityUnits: 5, WriteCapacityUnits: 6 };
 const OnDemandThroughput = { MaxReadRequestUnits: 7, MaxWriteRequestUnits: 8 };
-const WarmThroughput = { ReadUnitsPerSecond: 13_000, WriteUnitsPerSecond: 5_000 };
 const SSESpecification = { Enabled: true, SSEType: "KMS", KMSMasterKeyId: "key" };
 const INDEX = "global g:N - x";
-const ON_DEMAND_INDEXES = [{ ...globalIndex(INDEX).index, OnDemandThroughput, WarmThroughput }];
+const ON_DEMAND_INDEXES = [{ ...globalIndex(INDEX).index, OnDemandThroughput }];
 const PROVISIONED_INDEXES = [{ ...globalIndex(INDEX).index, ProvisionedThroughput }];
 export const VECTOR_INDEX = {
   ...vectorIndex("near", "COSINE"),
@@ -44,7 +43,7 @@ export async function restoreSamples(node: SingleNode): Promise<Samples> {
   await node.database.stop();
   const onDemand = {
     TargetTableName: "New",
-    GlobalSecondaryIndexOverride: [{ ...globalIndex(INDEX).index, OnDemandThroughput }],
+    GlobalSecondaryIndexOverride: ON_DEMAND_INDEXES,
     LocalSecondaryIndexOverride: [globalIndex("local p:S l:N x").index],
     OnDemandThroughputOverride: OnDemandThroughput,
     VectorIndexOverride: [VECTOR_INDEX],

@@ -1,6 +1,7 @@
 /** Valid requests that together cover every supported parameter, and a helper that observes a request's effects. */
 import { CoveyError } from "../../../core/errors.js";
 import { fakeRegion } from "../../support/fake-region.js";
+import { TABLES } from "../../support/policies.js";
 import { runThrough, runUntil } from "../../support/run-clock.js";
 import { SingleNode } from "../../support/single-node.js";
 import { exportSamples, startExports } from "./export-samples.js";
@@ -110,7 +111,7 @@ export interface Outcome {
 /** Returns a new node on which the operation's samples are valid. */
 export function nodeFor(operation: string): Promise<SingleNode> {
   if (operation.includes("Export"))
-    return preparedWithRecovery().then((node) => startExports(node, TableName));
+    return preparedWithRecovery().then((node) => startExports(node, TABLES + TableName));
   if (operation === "UpdateTable" || operation === "DescribeTable") return prepared().then(addGlobalTable);
   if (operation.startsWith("Restore")) return prepared().then(addRestoreSource);
   if (operation.includes("Bulk")) return prepared().then(startBulkLoads);
