@@ -402,7 +402,10 @@ describe("export requests", () => {
     );
     expect(rest.NextToken).toBeUndefined();
     expect((await node.run("ListExports", { TableArn: `${TABLES}Other` })).ExportSummaries).toEqual([]);
-    for (const ExportArn of [`${arns[0]}0`, arns[0]!.replace(TableName, "Other")])
+    for (const ExportArn of [
+      arns[0]!.replace("/export/0", "/export/1"),
+      arns[0]!.replace(TableName, "Other"),
+    ])
       expect((await node.error("DescribeExport", { ExportArn })).code).toBe("ExportNotFoundException");
   });
 

@@ -251,7 +251,8 @@ it.each(["RestoreTableFromBackup", "RestoreTableToPointInTime"])(
   async (operation) => {
     const message = "TableName must be at least 3 characters long and at most 255 characters long";
     const cases = ["", "xy", "x".repeat(256)].map((TargetTableName): Case => [{ TargetTableName }, message]);
-    await expectRefused(await BackupNode.start(), operation, {}, cases);
+    const BackupArn = `${TABLES}${TableName}/backup/01893456000000-0a1b2c3d`;
+    await expectRefused(await BackupNode.start(), operation, { BackupArn }, cases);
   },
 );
 
