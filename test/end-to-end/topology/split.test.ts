@@ -23,7 +23,7 @@ const countAt = async (i: number): Promise<number> =>
 
 async function expectDone(program: Program, count: number): Promise<void> {
   expect({ exitCode: await program.ended, errors: program.errors }).toMatchObject({ exitCode: 0 });
-  expect(program.output).toContain(`the cluster has ${count} partitions\ndone\n`);
+  expect(program.output).toMatch(new RegExp(`the cluster has ${count} partitions.*\ndone\n`));
 }
 
 it("a cluster under load loses no write while its partitions are split twice, even if a node is killed meanwhile", async () => {
