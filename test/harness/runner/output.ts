@@ -1,6 +1,7 @@
 /** What a run prints: its progress, each failure in full, and a summary that fits a screen. */
 import { readFileSync } from "node:fs";
 import { SKIP_ADVICE } from "../summary-reporter.js";
+import type { Result } from "./results.js";
 import type { Ending, Job } from "./runner.js";
 
 const PROGRESS_MS = { terminal: 1_000, log: 30_000 };
@@ -97,8 +98,10 @@ export type State = keyof typeof COUNTED;
 
 export function stateOf({ pending, ended }: Job): State {
   if (pending.size === 0) return "stored";
-  if (ended === undefined) return "waiting";
-  const { failure, skips } = ended.result;
+  return ended === undefined ? "waiting" : stateOfResult(ended.result);
+}
+
+export function stateOfResult({ failure, skips }: Result): "failed" | "skipped" | "passed" {
   return failure !== undefined ? "failed" : skips.length > 0 ? "skipped" : "passed";
 }
 

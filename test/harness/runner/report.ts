@@ -1,37 +1,46 @@
 /** Writes the report of `npm run qualify`, as Markdown. */
 import { availableParallelism, cpus } from "node:os";
-import { formatSeconds, stateOf, type State } from "./output.js";
+import { formatSeconds, stateOf, stateOfResult, type State } from "./output.js";
 import type { Result, Results } from "./results.js";
 import type { Job } from "./runner.js";
 
-const STATES: Readonly<Record<State, string>> = {
+const STATES: Readonly<Record<State | "outdated", string>> = {
   failed: "FAILED",
   waiting: "not run yet",
   skipped: "skipped in part or in whole",
   passed: "passed",
   stored: "passed earlier",
+  outdated: "passed before a change",
 };
+
+interface Row {
+  readonly job: Job;
+  readonly state: keyof typeof STATES;
+  readonly results: readonly Result[];
+}
 
 /** `record` has all results of `npm run qualify` and `npm run search` since the last release. */
 export function report(jobs: readonly Job[], record: Results, version: string): string {
-  const names = Object.keys(STATES) as State[];
+  const rows = jobs.map((job) => rowOf(job, record));
+  const names = Object.keys(STATES) as Row["state"][];
   const counts = names.flatMap((state) => {
-    const { length } = jobs.filter((job) => stateOf(job) === state);
+    const { length } = rows.filter((row) => row.state === state);
     return length === 0 ? [] : `${length} ${STATES[state]}`;
   });
   const machine = `${availableParallelism()} cores (${cpus()[0]?.model}), ${process.platform}, Node.js ${process.version}`;
   const failures = [...new Set(record.all.map(({ name }) => name))]
     .flatMap((name) => record.failureOf(name) ?? [])
     .map(({ name, failure, seed, commit }) => `- ${name}, with seed ${seed} on ${commit}: ${failure}`);
-  const skips = jobs.flatMap(({ ended }) => ended?.result.skips ?? []).map((line) => `- ${line}`);
-  const sorted = jobs.toSorted(
+  const skips = rows.flatMap(({ results }) => results.at(-1)?.skips ?? []).map((line) => `- ${line}`);
+  const sorted = rows.toSorted(
     (a, b) =>
-      names.indexOf(stateOf(a)) - names.indexOf(stateOf(b)) || a.task.name.localeCompare(b.task.name, "en"),
+      names.indexOf(a.state) - names.indexOf(b.state) || a.job.task.name.localeCompare(b.job.task.name, "en"),
   );
   return [
     `# Qualification of ${version}`,
     `\`npm run qualify\` wrote this on ${machine}. Tasks: ${counts.join(", ")}.
-A task that passed earlier has had the same inputs since. A commit with a + had uncommitted changes.`,
+A task that passed earlier has had the same inputs since. One that passed before a change has not run again: compare its commit
+with the release to see what has changed. A commit with a + had uncommitted changes.`,
     ...section("Failures that have not passed since", failures),
     ...section("What this machine could not run", skips),
     ...section(
@@ -40,15 +49,25 @@ A task that passed earlier has had the same inputs since. A commit with a + had 
     ),
     ...section(
       "Tasks",
-      table(["task", "result", "time", "CPU", "commit", "date", "seed"], sorted.map(rowOf)),
+      table(["task", "result", "time", "CPU", "commit", "date", "seed"], sorted.map(cellsOf)),
     ),
   ]
     .join("\n\n")
     .concat("\n");
 }
 
-function rowOf(job: Job): string[] {
-  const results = [...job.stored, ...(job.ended ? [job.ended.result] : [])];
+/** A job that has not run with its present inputs shows how it last ended. */
+function rowOf(job: Job, record: Results): Row {
+  const state = stateOf(job);
+  const last =
+    state === "waiting" ? record.all.findLast(({ name }) => name === job.task.name) : job.ended?.result;
+  const results = [...new Set([...job.stored, ...(last ? [last] : [])])];
+  if (state !== "waiting" || last === undefined) return { job, state, results };
+  const lastState = stateOfResult(last);
+  return { job, state: lastState === "passed" ? "outdated" : lastState, results };
+}
+
+function cellsOf({ job, state, results }: Row): string[] {
   const distinct = (key: "commit" | "date" | "seed"): string =>
     [...new Set(results.map((one) => one[key]))].join(" ");
   const sum = (key: "seconds" | "cpuSeconds"): string =>
@@ -57,7 +76,7 @@ function rowOf(job: Job): string[] {
   const times = [sum("seconds"), sum("cpuSeconds")];
   return [
     job.task.name,
-    STATES[stateOf(job)] + note,
+    STATES[state] + note,
     ...times,
     distinct("commit"),
     distinct("date"),

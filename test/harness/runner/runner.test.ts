@@ -81,6 +81,18 @@ it("an interrupted run goes on where it was, even if its last result was cut off
   expect((await run(tasks)).states).toEqual(["stored", "stored", "passed"]);
 });
 
+it("the report shows how a task last ended if it has not run again, and does not call an old pass current", async () => {
+  const { run, write } = repository();
+  const summary = JSON.stringify({ skips: ["test/a.test.ts needs root (1 skipped)"] });
+  const tasks = [task("good"), task("bad", "false"), task("part", `echo '${summary}' > "$TEST_SUMMARY"`)];
+  await run(tasks);
+  write({ "test/a.test.ts": "changed();" });
+  const { report: text } = await run([...tasks, task("new")], { startsMax: 0 });
+  expect(text).toMatch("1 FAILED, 1 not run yet, 1 skipped in part or in whole, 1 passed before a change.");
+  expect(text).toMatch(/\| good \| passed before a change \| \d+ s \|/);
+  expect(text).toMatch("could not run\n\n- test/a.test.ts needs root");
+});
+
 it("a task that failed runs first and with the same seed, so that a new seed cannot hide the failure", async () => {
   const { run, write } = repository();
   const tasks = [
