@@ -193,7 +193,8 @@ describe.for([20, 22, 24])("on Node.js %i", IS_LONG ? needs("micromamba") : { sk
     await project.run("npm", "install", "--save-dev", "--prefix", ".", tarball, SDK, vitest, "jest");
     await project.expectVitestExampleToPass();
     project.copyExample("tables.test.js");
-    expect(await project.run("npx", "jest", "tables")).toMatch(/Tests: +\d+ passed/);
+    const output = await project.run("npx", "jest", "--cacheDirectory=cache", "tables");
+    expect(output).toMatch(/Tests: +\d+ passed/);
   });
 });
 
