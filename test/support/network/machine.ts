@@ -48,6 +48,8 @@ rm -rf /lib/systemd/system/*.wants /lib/systemd/system-generators /usr/local/lib
 systemd-machine-id-setup
 hostname > /etc/hostname
 mkdir /etc/systemd/system
+# The Node.js of conda-forge reads OpenSSL's settings from the tests' cache, and fails if a unit may not look into homes.
+printf '[Manager]\\nDefaultEnvironment=OPENSSL_CONF=/dev/null\\n' > /etc/systemd/system.conf
 printf '[Unit]\\nWants=systemd-journald.service systemd-journald-dev-log.socket\\n' > /etc/systemd/system/empty.target
 exec setpriv --bounding-set -sys_time,-sys_module,-sys_rawio,-audit_control,-audit_read \\
   env -i container=test /lib/systemd/systemd --unit=empty.target
