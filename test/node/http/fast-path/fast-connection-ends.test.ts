@@ -210,7 +210,8 @@ describe("a client", () => {
     expect(endpoint.database.calls).toHaveLength(1);
     client.socket.resume();
     await client.respond();
-    await called(2);
+    // Many more requests are waiting, so a poll may never see exactly two.
+    await expect.poll(() => endpoint.database.calls.length).toBeGreaterThan(1);
   });
 });
 
