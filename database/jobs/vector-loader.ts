@@ -1,4 +1,7 @@
-/** Loads vector indexes without a `HASH` attribute before they are searched (V11), and keeps all loaded groups up to date. */
+/**
+ * Loads vector indexes without a `HASH` attribute before they are searched (V11), and keeps all loaded groups up to date.
+ * There is a group for each index and partition, so it visits only those that something has happened to.
+ */
 import { CoveyError } from "../../core/errors.js";
 import { globalIndexRows } from "../records/derived-key.js";
 import { vectorIndexesOf } from "../tables/derived-data.js";
@@ -27,37 +30,67 @@ export class VectorLoader implements Job {
   /** The indexes to load, as of one generation of the catalog. */
   #wanted: readonly Omit<GroupSource, "view">[] = [];
   #generation: number | undefined;
+  /** Everything but writes that decides which groups there should be, as of the last poll. */
+  #circumstances: readonly unknown[] = [];
+  #mayLackGroups = false;
 
   constructor(options: VectorLoaderOptions) {
     this.#options = options;
   }
 
   find(): readonly Task[] {
-    const hasWork = this.#indexes().length > 0 || this.#options.vectors.usedBytes > 0;
-    return hasWork ? [LOADS, UPDATES] : [];
+    const { vectors } = this.#options;
+    if (this.#indexes().length === 0 && vectors.usedBytes === 0) return [];
+    this.#noticeChanges();
+    return vectors.due.size > 0 || this.#mustPreload ? [LOADS, UPDATES] : [];
   }
 
   async run(task: Task, attempt: Attempt): Promise<void> {
-    const { local, vectors } = this.#options;
-    for (const wanted of task === LOADS ? this.#indexes() : [])
-      await vectors.slice.run(() => {
-        for (const { view } of local.localPartitions()) vectors.preload({ ...wanted, view });
-      });
-    for (const group of vectors.groups().filter(({ isLoading }) => isLoading === (task === LOADS))) {
+    const { vectors } = this.#options;
+    if (task === LOADS && this.#mustPreload) await this.#preload();
+    for (const group of [...vectors.due].filter(({ isLoading }) => isLoading === (task === LOADS))) {
       const source = await vectors.slice.run(() => this.#sourceOf(group));
       if (source === undefined) vectors.drop(group);
       else if (!attempt.signal.aborted) await this.#update(group, source, attempt);
     }
   }
 
+  get #mustPreload(): boolean {
+    return this.#mayLackGroups && this.#options.vectors.hasSpareMemory;
+  }
+
+  /** Has all groups checked again if a table or a replica has changed, or a group that should be there is gone. */
+  #noticeChanges(): void {
+    const { local, tables, vectors } = this.#options;
+    const before = this.#circumstances;
+    const now: unknown[] = [tables.generation, vectors.wholeIndexDrops];
+    for (const { view } of local.localPartitions()) now.push(view, view.range.depth);
+    if (now.length === before.length && now.every((one, i) => one === before[i])) return;
+    this.#circumstances = now;
+    this.#mayLackGroups = true;
+    for (const group of vectors.groups()) vectors.due.add(group);
+  }
+
+  async #preload(): Promise<void> {
+    const { local, vectors } = this.#options;
+    this.#mayLackGroups = false;
+    for (const wanted of this.#indexes())
+      await vectors.slice.run(() => {
+        for (const { view } of local.localPartitions()) vectors.preload({ ...wanted, view });
+        this.#mayLackGroups ||= !vectors.hasSpareMemory;
+      });
+  }
+
+  /** The group stays due if this fails, or if something changes meanwhile. */
   async #update(group: Group, source: GroupSource, { step, deferFailure }: Attempt): Promise<void> {
     const { local, vectors } = this.#options;
-    const { lastChange } = group;
+    const [{ lastChange }, circumstances] = [group, this.#circumstances];
     try {
       while (group.isBehind(lastChange)) await step(() => group.advance(source));
       // Drop small groups: each wastes most of a page, and reloading it takes only one read.
       if (source.index.partition.length > 0 && (group.codes?.count ?? 0) < BATCH_ROWS) vectors.drop(group);
       else await vectors.slice.run(() => vectors.checkCenter(group, source));
+      if (group.lastChange === lastChange && this.#circumstances === circumstances) vectors.due.delete(group);
     } catch (error) {
       if (error instanceof CoveyError) deferFailure(error);
       else if (error instanceof RangeError || error instanceof TypeError) {

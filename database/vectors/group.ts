@@ -27,6 +27,7 @@ export interface GroupContext extends Pick<CodeTableOptions, "memory" | "hashOf"
 
 export class Group {
   readonly name: string;
+  readonly index: VectorIndex;
   readonly prefix: Uint8Array;
   readonly range: PartitionRange;
   /** Undefined until the group has had a row. */
@@ -39,7 +40,6 @@ export class Group {
   /** Changes are numbered from 1. */
   lastChange = 0;
   readonly #context: GroupContext;
-  readonly #index: VectorIndex;
   /** The key at which loading resumes. Undefined once it is complete. */
   #loadFrom: Uint8Array | undefined;
   /** The keys of changed rows, each with the number of its oldest change that the codes may lack. The lowest comes first. */
@@ -55,12 +55,12 @@ export class Group {
     this.name = name;
     this.#loadFrom = this.prefix = new Uint8Array(prefix);
     this.range = view.range;
-    this.#index = index;
+    this.index = index;
     this.#context = context;
   }
 
   get bytes(): number {
-    const fixed = GROUP_BYTES + 2 * this.prefix.length + 4 * this.#index.vector.dimensions;
+    const fixed = GROUP_BYTES + 2 * this.prefix.length + 4 * this.index.vector.dimensions;
     return fixed + this.#changedBytes + (this.codes?.bytes ?? 0);
   }
 
@@ -119,7 +119,7 @@ export class Group {
 
   async #advance(source: GroupSource): Promise<number> {
     const { rows, slice } = this.#context;
-    const filters = filtersOf(this.#index);
+    const filters = filtersOf(this.index);
     const entries: Entry[] = [];
     const add = ({ key, floats, item, rowBytes }: GroupRow): void =>
       void entries.push({ key, floats, rowBytes, filterValues: encodeFilterValues(filters, item) });
@@ -149,7 +149,7 @@ export class Group {
   #apply(entries: readonly Entry[], gone: readonly Uint8Array[]): void {
     if (this.isDropped) return;
     if (this.codes === undefined && entries.length > 0) {
-      const { distance, dimensions } = this.#index.vector;
+      const { distance, dimensions } = this.index.vector;
       const quantizer = new Quantizer(
         distance,
         entries.map(({ floats }) => floats),

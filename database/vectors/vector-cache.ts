@@ -43,6 +43,10 @@ export class VectorCache {
   /** The coordinator's slices, by principal. */
   readonly scoring: TimeSlices;
   readonly rows: GroupRows;
+  /** The groups that the loader must look at: those that are new, or were written to since its last look. */
+  readonly due = new Set<Group>();
+  /** How many groups of indexes without a `HASH` attribute were dropped. The loader may have to add them again. */
+  wholeIndexDrops = 0;
   usedBytes = 0;
   readonly #options: VectorCacheOptions;
   readonly #groups = new Map<string, Group>();
@@ -73,6 +77,11 @@ export class VectorCache {
     return this.#options.clock.monotonicMs() < this.#rowScanMs + 10 * IDLE_MS;
   }
 
+  /** Whether groups may be added ahead of searches. */
+  get hasSpareMemory(): boolean {
+    return this.usedBytes < PRELOAD_PART * this.#limitBytes;
+  }
+
   /** Returns the group for a search, which may still have to load it. Returns undefined if it does not fit. */
   forSearch(source: GroupSource): Group | undefined {
     const nowMs = this.#options.clock.monotonicMs();
@@ -88,7 +97,7 @@ export class VectorCache {
 
   /** Adds a group ahead of any search, if there is spare memory (V11). */
   preload(source: GroupSource): void {
-    if (this.usedBytes >= PRELOAD_PART * this.#limitBytes) return;
+    if (!this.hasSpareMemory) return;
     const name = this.#nameOf(source);
     if (this.#existing(name, source) !== undefined || this.#loadableAtMs.has(name)) return;
     const group = this.#add(name, source);
@@ -112,8 +121,7 @@ export class VectorCache {
     if (this.#groups.size === 0) return;
     for (const { family, key, value, end } of mutations) {
       if (value === undefined && end !== undefined) this.#dropRange(family, key, end);
-      else if (key[0] === RecordKind.globalIndex)
-        this.#groups.get(nameOf(family, groupOfVectorKey(key)))?.noteChange(key);
+      else if (key[0] === RecordKind.globalIndex) this.#noteChange(family, key);
     }
   }
 
@@ -122,8 +130,17 @@ export class VectorCache {
     this.#groups.delete(group.name);
     this.#searched.delete(group);
     this.#unsearched.delete(group);
+    this.due.delete(group);
+    if (group.index.partition.length === 0) this.wholeIndexDrops++;
     this.usedBytes -= group.countedBytes;
     group.drop();
+  }
+
+  #noteChange(family: number, rowKey: Uint8Array): void {
+    const group = this.#groups.get(nameOf(family, groupOfVectorKey(rowKey)));
+    if (group === undefined) return;
+    this.due.add(group);
+    group.noteChange(rowKey);
   }
 
   /** Returns false if the group does not fit. */
@@ -163,6 +180,7 @@ export class VectorCache {
     const group = new Group(name, source, this.#context);
     this.#groups.set(name, group);
     this.#unsearched.add(group);
+    this.due.add(group);
     this.#loadableAtMs.delete(name);
     this.counters.loads++;
     return group;

@@ -11,7 +11,7 @@ export function registerVectorMetrics(registry: Registry, vectors: VectorCache):
   gauge(
     "covey_vector_groups_loading",
     "Groups of vectors that are being loaded into memory. A group is one partition of an index, or one `HASH` value.",
-    () => vectors.groups().filter(({ isLoading }) => isLoading).length,
+    () => [...vectors.due].filter(({ isLoading }) => isLoading).length,
   );
   counter("covey_vector_loads_total", "Loads of a group of vectors that have begun.", () => counters.loads);
   counter(

@@ -6,7 +6,7 @@ import { isForeign } from "../../../database/replica/own-rows.js";
 import { PAGE_BYTES } from "../../../database/vectors/code-memory.js";
 import { runFor, runThrough } from "../../support/run-clock.js";
 import { vectorIndex, vectorTable } from "../../support/vectors.js";
-import { inTenant, VectorNode } from "./vector-node.js";
+import { inTenant, TableName, VectorNode } from "./vector-node.js";
 
 const INDEX = vectorIndex("near", "EUCLIDEAN", ["color"], 8);
 const BY_TENANT = vectorIndex("near", "EUCLIDEAN", ["tenant"]);
@@ -224,6 +224,32 @@ describe("the memory for vectors", () => {
     const scan = vi.spyOn(node.store, "scan");
     await node.expectExact(node.near());
     expect(scan).not.toHaveBeenCalled();
+  });
+
+  it("is filled again after a transfer has dropped a group (V11)", async () => {
+    const node = await VectorNode.with(INDEX, ONE);
+    await runJobs(node);
+    node.vectors.drop(node.vectors.groups()[0]!);
+    await runFor(node.clock, 1_000);
+    expect(node.vectors.groups().map(({ isLoading }) => isLoading)).toEqual([false]);
+  });
+
+  it("is filled with a waiting index once there is room again (V11)", async () => {
+    const node = await VectorNode.with(INDEX, ONE);
+    const hasSpareMemory = vi.spyOn(node.vectors, "hasSpareMemory", "get").mockReturnValue(false);
+    await runJobs(node);
+    expect(node.vectors.groups()).toHaveLength(0);
+    hasSpareMemory.mockRestore();
+    await runFor(node.clock, 1_000);
+    expect(node.vectors.groups()).toHaveLength(1);
+  });
+
+  it("is given back when an idle index is deleted", async () => {
+    const node = await VectorNode.with(INDEX);
+    await runJobs(node);
+    await node.run("DeleteTable", { TableName });
+    await runFor(node.clock, 1_000);
+    expect(node.vectors.usedBytes).toBe(0);
   });
 
   it("is not waited for by a search that another replica could serve (V11)", async () => {
