@@ -10,6 +10,8 @@ export interface LocalPartition {
   readonly isProposing: boolean;
   /** `view` reflects all entries up to this position. Get the position before reading from `view`. */
   readonly position: Position;
+  /** How often a transfer or a scrub has replaced rows. That need not change `position`. */
+  readonly repairCount: number;
   /** The applied state, which includes only committed changes. */
   readonly view: PartitionView;
   /** The local copy that becomes the partition's child when it splits. */

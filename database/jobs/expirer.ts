@@ -6,6 +6,8 @@
  * it slows down when the cluster is busy. Partitions run independently and share one concurrency limit. A partition
  * that accepts no commands, for example because it has no majority, is skipped until the next poll. A table is skipped
  * likewise if the partition rejects its deletions, for example because its indexes are lagging.
+ *
+ * A pass costs one read for each table. So a partition that is not written to is left alone until its next item expires.
  */
 import { keyAfter } from "../../core/bytes.js";
 import { CoveyError, type ErrorCode } from "../../core/errors.js";
@@ -29,6 +31,8 @@ const ITEM_CONCURRENCY = 64;
 const COMMAND_TIMEOUT_MS = 2_000;
 /** Five years, in seconds. As in DynamoDB, expiry times further in the past are assumed to be mistakes and ignored. */
 const AGE_MAX = 5 * 365 * 24 * 60 * 60;
+/** How far an idle partition looks ahead, in seconds. The limit bounds the deleted rows that the read has to pass. */
+const LOOK_AHEAD = 600;
 /** Expected rejections: the item was changed, its table was deleted, or a transaction has locked it. */
 const EXPECTED_REFUSALS: ReadonlySet<ErrorCode> = new Set([
   "ConditionalCheckFailedException",
@@ -41,6 +45,14 @@ interface Due {
   readonly replica: LocalPartition;
   readonly derivedId: number;
   readonly range: KeyRange;
+}
+
+/** What the last poll found in a partition. */
+interface Seen {
+  /** Changes whenever the replica's rows or the tables do. */
+  readonly version: string;
+  /** Nothing expires before this second, as long as the version stays the same. */
+  nextSecond: number;
 }
 
 export interface ExpirerOptions extends JobContext {
@@ -60,6 +72,7 @@ export class Expirer implements Job {
   readonly concurrency = Infinity;
   readonly retry = "nextPoll";
   readonly #context: ExpirerOptions;
+  readonly #seen = new WeakMap<LocalPartition, Seen>();
   #expiredItems = 0;
   #activePartitions = 0;
   #lastRead: Promise<unknown> = Promise.resolve();
@@ -81,9 +94,9 @@ export class Expirer implements Job {
 
   /** Expires a small batch from each table in turn, until none are left or the partition is unavailable. */
   async run({ partition }: Task, attempt: Attempt): Promise<void> {
-    const waiting = this.#dueIn(partition);
     this.#activePartitions++;
     try {
+      const waiting = await this.#dueIn(partition, attempt.signal);
       for (let due = waiting.shift(); due !== undefined && !attempt.signal.aborted; due = waiting.shift()) {
         const rest = await this.#expireSome(due, attempt);
         if (rest !== undefined) waiting.push(rest);
@@ -93,7 +106,7 @@ export class Expirer implements Job {
     }
   }
 
-  #dueIn(partition: PartitionId): Due[] {
+  async #dueIn(partition: PartitionId, signal: AbortSignal): Promise<Due[]> {
     const { tables, local, time, expiryLeadMs } = this.#context;
     const replica = local.localPartition(partition);
     const agreedMs = replica?.agreedMs();
@@ -101,11 +114,28 @@ export class Expirer implements Job {
     const nowMs = time.earliest(agreedMs);
     const oldest = Math.max(0, Math.floor(nowMs / 1_000) - AGE_MAX);
     const newest = Math.floor((nowMs + (expiryLeadMs?.() ?? 0)) / 1_000);
-    return tables.expiring().map(({ id, derived }) => {
-      const derivedId = derived!.expiry!.id;
-      const range = rangeOfExpiries(id, derivedId, oldest, newest);
-      return { replica, derivedId, range };
-    });
+    const upTo = (last: number): Due[] =>
+      tables.expiring().map(({ id, derived }) => {
+        const derivedId = derived!.expiry!.id;
+        return { replica, derivedId, range: rangeOfExpiries(id, derivedId, oldest, last) };
+      });
+    const { recoveryEpoch, index } = replica.position;
+    const version = `${recoveryEpoch} ${index} ${replica.repairCount} ${tables.generation}`;
+    const seen = this.#seen.get(replica);
+    if (seen?.version !== version) {
+      this.#seen.set(replica, { version, nextSecond: -Infinity });
+      return upTo(newest);
+    }
+    let nextSecond = newest + LOOK_AHEAD;
+    // A second beyond the look-ahead was found while the clocks were wrong.
+    if (newest < seen.nextSecond && seen.nextSecond <= nextSecond) return [];
+    for (const due of upTo(nextSecond)) {
+      if (signal.aborted) return [];
+      const [key] = (await this.#read(due)).keys;
+      if (key !== undefined) nextSecond = Math.min(nextSecond, addressOfExpiryKey(key).second);
+    }
+    seen.nextSecond = nextSecond;
+    return nextSecond > newest ? [] : upTo(newest);
   }
 
   /**

@@ -59,6 +59,7 @@ export class PartitionReplica {
   readonly #onApplied: OnApplied | undefined;
 
   #closed = false;
+  #scrubRepairs = 0;
 
   constructor(options: {
     readonly context: NodeContext;
@@ -205,6 +206,10 @@ export class PartitionReplica {
   /** `view` reflects everything up to this position. */
   get position(): Position {
     return this.#positions.at(this.visibleIndex);
+  }
+
+  get repairCount(): number {
+    return this.#applied.generation + this.#scrubRepairs;
   }
 
   /** Whether this replica is the leader and can read all entries from before its ballot. */
@@ -514,6 +519,7 @@ export class PartitionReplica {
 
   /** Called after rows of the applied state were repaired. An empty value means that the row was deleted. */
   changed(rows: readonly Row[]): void {
+    this.#scrubRepairs++;
     for (const { key, value } of rows)
       if (isLockKey(key)) this.#locks.changed(key, value.length === 0 ? undefined : withoutVersion(value));
     // The twin may have the rows as they were before.

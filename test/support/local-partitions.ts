@@ -216,6 +216,7 @@ export class LocalPartitions implements Partitions, PartitionRouter, Replicas {
     return {
       partition,
       view: this.#views[partition]!,
+      repairCount: 0,
       twin: { isReadyFor: () => false },
       get isProposing() {
         return isProposing();

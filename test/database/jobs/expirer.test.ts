@@ -33,7 +33,7 @@ describe("the TTL deletion job", () => {
         reads++;
         return view.scan(range);
       };
-      return { ...replica, view: { ...view, scan } };
+      return Object.create(replica, { view: { value: { ...view, scan } } }) as typeof replica;
     });
     const context = {
       ...node.jobContext,
@@ -96,6 +96,43 @@ describe("the TTL deletion job", () => {
     await one.poll();
     expect(await left()).toEqual([2, 4, 5, 6]);
     expect(one.job.expiredItems).toBe(2);
+  });
+
+  it("reads nothing in an idle partition until its next item expires", async () => {
+    await put(1, { N: String(nowSecond + 100) });
+    const one = expirer();
+    for (let i = 0; i < 2; i++) await one.poll();
+    reads = 0;
+    node.clock.advance(99_000);
+    await one.poll();
+    expect([reads, await left()]).toEqual([0, [1]]);
+    node.clock.advance(1_000);
+    await one.poll();
+    expect(await left()).toEqual([]);
+  });
+
+  it("deletes an expired item at the next poll after it is written to an idle partition", async () => {
+    const one = expirer();
+    for (let i = 0; i < 3; i++) await one.poll();
+    await put(1, { N: String(nowSecond) });
+    await one.poll();
+    expect(await left()).toEqual([]);
+  });
+
+  it("looks at an idle partition again after a repair, and after the clocks were far ahead", async () => {
+    const one = expirer();
+    node.clock.nowMs += 6 * YEAR * 1_000;
+    const readsOfPolls = async (): Promise<number> => {
+      reads = 0;
+      for (let i = 0; i < 2; i++) await one.poll();
+      return reads;
+    };
+    await readsOfPolls();
+    expect(await readsOfPolls()).toBe(0);
+    Object.assign(node.partitions.localPartition(0)!, { repairCount: 1 });
+    expect(await readsOfPolls()).toBe(2);
+    node.clock.nowMs -= 6 * YEAR * 1_000;
+    expect(await readsOfPolls()).toBe(PARTITIONS);
   });
 
   it("deletes all expired items in one pass, however many there are", async () => {
