@@ -2,8 +2,9 @@
  * Measures the CPU time and memory of each node in an idle cluster.
  *
  *     node dist/bench/idle.js [--seconds 60] [--nodes 3] [--tables 0] [--load 0] [--settle 20]
- *                             [--secure] [--with OTHER/dist] [--json FILE]
+ *                             [--vectors] [--ttl] [--secure] [--with OTHER/dist] [--json FILE]
  *
+ * `--vectors` gives each table a vector index, and `--ttl` a time to live.
  * `--load` first writes items for the given number of seconds. `--settle` is the pause before measuring. `--with`
  * measures a cluster of another build at the same time. `--secure` adds TLS and signatures. Linux only.
  */
@@ -18,6 +19,7 @@ import { fillTable } from "./cluster/bench-table.js";
 import { LoadProcess } from "./load/load-process.js";
 import { describeMachine } from "./machine.js";
 import { memoryOf, threadUse, type MemoryUse, type ThreadUse } from "./profile/process-use.js";
+import { indexInput } from "./vectors/requests.js";
 
 const WORKERS = 64;
 
@@ -28,6 +30,8 @@ const { values } = parseArgs({
     tables: { type: "string", default: "0" },
     load: { type: "string", default: "0" },
     settle: { type: "string", default: "20" },
+    vectors: { type: "boolean", default: false },
+    ttl: { type: "boolean", default: false },
     secure: { type: "boolean", default: false },
     with: { type: "string" },
     json: { type: "string" },
@@ -63,8 +67,8 @@ try {
   const stats = await measure(Number(values.seconds) * 1_000);
   console.log(table(stats));
   if (values.json !== undefined) {
-    const { tables, load, seconds, secure } = values;
-    const results = { machine: describeMachine(), tables, load, seconds, secure, stats };
+    const { tables, vectors, ttl, load, seconds, secure } = values;
+    const results = { machine: describeMachine(), tables, vectors, ttl, load, seconds, secure, stats };
     await writeFile(values.json, `${JSON.stringify(results, undefined, 2)}\n`);
   }
 } finally {
@@ -104,7 +108,10 @@ async function createTable(client: CoveyClient, TableName: string): Promise<void
     AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
     KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
     BillingMode: "PAY_PER_REQUEST",
+    ...(values.vectors && { VectorIndexes: [indexInput("COSINE")] }),
   });
+  const TimeToLiveSpecification = { Enabled: true, AttributeName: "expires" };
+  if (values.ttl) await client.raw("UpdateTimeToLive", { TableName, TimeToLiveSpecification });
 }
 
 async function measure(durationMs: number): Promise<IdleStats[]> {
