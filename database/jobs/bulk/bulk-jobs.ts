@@ -17,10 +17,9 @@ import { transact } from "../../../replication/system-group/transact.js";
 import type { ReferenceTime } from "../../reference-time.js";
 import { startRequestSchema, type StartRequest } from "./start-request.js";
 
-/** How many jobs of each group can run at a time (B23). */
+/** How many jobs of each group can run at a time, in all and of one user or role (B23). */
 const RUNNING_JOBS_MAX = 8;
-const RESTORES_PER_TENANT_MAX = 4;
-const TENANT_RESTORES = "restores of users and roles";
+const JOBS_PER_TENANT_MAX = 4;
 const RUNNING_KEY = "bulk-jobs";
 const HOUR_MS = 3_600_000;
 /** As in DynamoDB, a client token is valid until eight hours after its job has ended. */
@@ -292,11 +291,8 @@ export class BulkJobs<State> {
       return groupOf(key.split("/")[1]!, other) === wanted ? [other] : [];
     });
     if (tenants.length >= RUNNING_JOBS_MAX) throw tooManyJobs(`${RUNNING_JOBS_MAX} ${wanted}`);
-    if (
-      wanted === TENANT_RESTORES &&
-      tenants.filter((one) => one === tenant).length >= RESTORES_PER_TENANT_MAX
-    )
-      throw tooManyJobs(`${RESTORES_PER_TENANT_MAX} restores of one user or role`);
+    if (tenant !== undefined && tenants.filter((one) => one === tenant).length >= JOBS_PER_TENANT_MAX)
+      throw tooManyJobs(`${JOBS_PER_TENANT_MAX} ${wanted} of one user or role`);
   }
 
   #withToken(
@@ -357,7 +353,7 @@ function encodeJson(value: unknown): Uint8Array {
 function groupOf(kind: string, tenant: string | undefined): string {
   if (kind === "bulk-load") return "bulk loads";
   if (kind === "import" || kind === "export") return "imports and exports";
-  return tenant === undefined ? "restores and verifications of the administrator" : TENANT_RESTORES;
+  return tenant === undefined ? "restores and verifications of the administrator" : "restores";
 }
 
 function tooManyJobs(limit: string): CoveyError {

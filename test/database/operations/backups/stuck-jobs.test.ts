@@ -205,8 +205,8 @@ describe("a restore, import, export or verification that another node takes over
   });
 });
 
-describe("the quota of concurrent restores (B23)", () => {
-  it("cannot be used up by imports, exports or a single user, and the administrator has a separate one", async () => {
+describe("the quotas of concurrent jobs (B23)", () => {
+  it("cannot be used up by another kind of job or by a single user, and the administrator has one for restores", async () => {
     const node = await startNode();
     onRead(node, away);
     const fill = async (count: number, kind: Kind, tenant?: string): Promise<void> => {
@@ -214,7 +214,8 @@ describe("the quota of concurrent restores (B23)", () => {
       await expect(start(node, kind, { tenant })).rejects.toMatchObject({ code: "LimitExceededException" });
     };
     await start(node, "import", { tenant: "mallory" });
-    await fill(7, "export", "mallory");
+    await fill(3, "export", "mallory");
+    await fill(4, "export");
     await fill(4, "restore", "mallory");
     await fill(4, "restore", "alice");
     await fill(0, "restore", "bob");
