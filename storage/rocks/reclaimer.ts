@@ -48,7 +48,7 @@ interface Watched {
   /** Bytes written since the last round. */
   writtenBytes: number;
   mayHaveNewGarbage: boolean;
-  /** Whether the ranges that were deleted before the store was opened have been looked for. */
+  /** False while deleted ranges may be missing from `ranges`, such as those from before the store was opened. */
   isSearched: boolean;
   /** Deleted ranges that do not touch each other, oldest first. They may have got new rows. */
   ranges: Keys[];
@@ -173,7 +173,12 @@ export class Reclaimer {
     for (const range of watched.ranges) {
       const [row] = await store.scan(family, { ...range, limit: 1 });
       if (row === undefined) bytes += await store.approximateBytes(family, range);
-      else watched.ranges = watched.ranges.filter((other) => other !== range);
+      else {
+        watched.ranges = watched.ranges.filter((other) => other !== range);
+        // It may be a gap that has got rows, joined with a range that is still garbage. The next round finds that again.
+        watched.isSearched = false;
+        watched.mayHaveNewGarbage = true;
+      }
     }
     return bytes;
   }

@@ -89,6 +89,13 @@ describe("a store that frees the space of deleted rows by itself", () => {
     expect(await afterRounds()).toBe(ROWS);
   });
 
+  it("frees a deleted range although a row was written to the empty keys before it", async () => {
+    // These rounds take the keys before the first row for a deleted range, which the next one then joins.
+    expect(await afterRounds()).toBe(ROWS);
+    await write([range(0, ROWS), { family: 0, key: Uint8Array.of(0, 1), value: Uint8Array.of(1) }]);
+    await expect.poll(() => (tick(), rowsOnDisk(0))).toBe(0);
+  });
+
   it("does not rewrite large rows because many small ones were deleted", async () => {
     await write([range(0, 10)]);
     await write(Array.from({ length: ROWS }, (_, i) => ({ family: 0, key: Uint8Array.of(2, i) })));
