@@ -1,15 +1,25 @@
 /** The tenants' tables and the requests that they send. */
 import { createTableInput, FIRST_REVISION, itemOf, keyOf, TABLE, toWireItem } from "../load/items.js";
-import { randomVector, searchInput } from "../vectors/requests.js";
+import { indexInput, randomVector, searchInput, tableInput, vectorItem } from "../vectors/requests.js";
 
-/** The noisy tenant has the benchmark table, one with large items and one with vectors. The quiet tenant has a table of its own. */
-export const TABLES = { small: TABLE, large: "large", vectors: "vectors", quiet: "quiet" } as const;
+/** The noisy tenant has the benchmark table, one with large items and two with vectors. The quiet tenant has a table of its own. */
+export const TABLES = {
+  small: TABLE,
+  large: "large",
+  vectors: "vectors",
+  near: "near",
+  quiet: "quiet",
+} as const;
 export const SMALL_ITEMS = 20_000;
 /** One BatchGetItem returns them all: 16 MB. */
 export const LARGE_ITEMS = 100;
 const READ_ITEM_BYTES = 160_000;
 const WRITTEN_ITEM_BYTES = 400_000;
 const SEGMENTS = 4;
+/** The items that have two maps to compare follow those that are read and written in batches. */
+const FIRST_MAP_ITEM = LARGE_ITEMS + 25;
+const MAP_ITEMS = 8;
+const NEAR_ITEMS = 32;
 
 export interface Load {
   /** How many different requests there are. The tenant repeats them. Writes of one item differ, because a write that changes nothing is not replicated. */
@@ -17,6 +27,8 @@ export interface Load {
   request(i: number): [operation: string, input: object];
   /** The part of a successful request that was served, from 0 to 1. Defaults to 1. */
   servedPart?(response: Buffer): number;
+  /** The error that the request is meant to end with. It counts as served. */
+  readonly expectedError?: string;
 }
 
 export const LOADS = {
@@ -51,6 +63,23 @@ export const LOADS = {
       searchInput({ table: TABLES.vectors, distance: "COSINE" }, randomVector(i)),
     ],
   },
+  /** Finds the one small item of its table. */
+  cheapSearch: { count: 1, request: () => nearSearch(2) },
+  /** Must read all large items of the same table, because they are equally near. */
+  nearSearch: { count: 1, request: () => nearSearch(1) },
+  /** A small write whose condition uses up its work budget. */
+  condition: {
+    count: MAP_ITEMS,
+    request: (i) => [
+      "DeleteItem",
+      {
+        TableName: TABLES.large,
+        Key: key((FIRST_MAP_ITEM + i) * 50),
+        ConditionExpression: `NOT a IN (${Array(100).fill("b").join(",")})`,
+      },
+    ],
+    expectedError: "ValidationException",
+  },
   batchGet: {
     count: 1,
     request: () => {
@@ -79,6 +108,32 @@ export function* setUpRequests(): Generator<[operation: string, input: Record<st
     yield ["CreateTable", { ...createTableInput, TableName }];
   for (let i = 0; i < LARGE_ITEMS; i++)
     yield ["PutItem", { TableName: TABLES.large, Item: largeItem(i, READ_ITEM_BYTES) }];
+  for (let i = FIRST_MAP_ITEM; i < FIRST_MAP_ITEM + MAP_ITEMS; i++)
+    yield [
+      "PutItem",
+      { TableName: TABLES.large, Item: { ...key(i * 50), a: mapEndingIn(1), b: mapEndingIn(2) } },
+    ];
+}
+
+/** Returns the requests that create and fill the table of `nearSearch`. Its large items are 3 MB each as JSON. */
+export function* nearItemRequests(): Generator<[operation: string, input: Record<string, unknown>]> {
+  const TableName = TABLES.near;
+  const VectorIndexes = [{ ...indexInput("COSINE"), Projection: { ProjectionType: "ALL" } }];
+  yield ["CreateTable", { ...tableInput(TableName, []), VectorIndexes }];
+  const flags = { L: Array.from({ length: 195_000 }, () => ({ BOOL: false })) };
+  for (let i = 0; i < NEAR_ITEMS; i++)
+    yield ["PutItem", { TableName, Item: { ...vectorItem(i, randomVector(1)), flags } }];
+  yield ["PutItem", { TableName, Item: vectorItem(NEAR_ITEMS, randomVector(2)) }];
+}
+
+function nearSearch(seed: number): [operation: string, input: object] {
+  const input = searchInput({ table: TABLES.near, distance: "COSINE" }, randomVector(seed));
+  return ["SearchVectors", { ...input, TopK: 1, ProjectionExpression: "id" }];
+}
+
+function mapEndingIn(last: number): object {
+  const member = (i: number): [string, object] => [`k${i}`, { N: String(i === 4_999 ? last : 0) }];
+  return { M: Object.fromEntries(Array.from({ length: 5_000 }, (_, i) => member(i))) };
 }
 
 function key(number: number): object {

@@ -31,9 +31,11 @@ process.once("disconnect", () => process.exit(0));
 process.on("message", (run: Run) => void execute(run).then((samples) => process.send!(samples)));
 
 async function execute(run: Run): Promise<Sample[]> {
-  if (connections.length !== run.connections || performance.now() - usedMs > IDLE_MS_MAX) {
+  const { reconnects = false } = run;
+  if (reconnects || connections.length !== run.connections || performance.now() - usedMs > IDLE_MS_MAX) {
     for (const connection of connections) connection.close();
-    connections = await forEachBounded(Array.from({ length: run.connections }), 16, (_, i) => open(i));
+    const all = Array.from({ length: run.connections });
+    connections = await forEachBounded(all, reconnects ? all.length : 16, (_, i) => open(i));
   }
   const load: Load = LOADS[run.load];
   const requests = Array.from({ length: load.count }, (_, i) => signed(...load.request(i)));
@@ -44,11 +46,13 @@ async function execute(run: Run): Promise<Sample[]> {
     const request = Buffer.concat([head, body]);
     request.write(String(sent).padStart(ID_DIGITS, "0"), idAt, "latin1");
     const { status, body: response } = await connection.exchange(request);
+    const error = status === 200 ? undefined : (/#(\w+)/.exec(response.toString())?.[1] ?? String(status));
+    const isServed = error === load.expectedError;
     const sample: Sample = {
       dueMs: dueMs - startMs,
       latencyMs: performance.now() - dueMs,
-      served: status === 200 ? (load.servedPart?.(response) ?? 1) : 0,
-      error: status === 200 ? undefined : (/#(\w+)/.exec(response.toString())?.[1] ?? String(status)),
+      served: isServed ? (load.servedPart?.(response) ?? 1) : 0,
+      error: isServed ? undefined : error,
     };
     samples.push(sample);
     return sample;

@@ -17,6 +17,8 @@ export interface Run {
   /** Requests per second. If absent, each connection sends its next request as soon as it has a response. */
   readonly rate?: number;
   readonly seconds: number;
+  /** Whether to open new connections, all at once, instead of using those of the last run. */
+  readonly reconnects?: boolean;
 }
 
 /** The outcome of one request. */
