@@ -14,11 +14,11 @@ import type { Clock } from "../core/clock.js";
 import { CoveyError, type ErrorCode } from "../core/errors.js";
 import type { Epoch, NodeId, PartitionId } from "../core/ids.js";
 import { SeededRandom, type Random } from "../core/random.js";
+import type { Scheduler } from "../core/scheduler.js";
 import type { CachedPartitions, LocalPartitions } from "../replication/local-partitions.js";
 import type { PartitionRouter } from "../replication/partitions.js";
 import { Freshness } from "../replication/system-group/freshness.js";
 import { requireRoom } from "../replication/system-group/system-group.js";
-import { TimeSlice } from "../replication/time-slice.js";
 import {
   createBackupServices,
   type BackupDependencies,
@@ -92,6 +92,7 @@ export interface DatabaseDependencies {
   readonly random: Random;
   /** Schedules the jobs' work. The database tells it about clients. */
   readonly background: Background;
+  readonly scheduler: Scheduler;
   /** Returns a random UUID string from the operating system's generator. */
   readonly newUuid: () => string;
   /** Identifies this node as a transaction coordinator. Unique across nodes and restarts. */
@@ -207,7 +208,7 @@ class Coordinator implements DatabaseWithJobs {
     const traffic = new TrafficSampler(partitions, clock, new SeededRandom(clock.wallMs()));
     this.grants = new GrantExchange(coordinator.nodeId, clock, capacityPeers);
     this.capacity = new Capacity(this.grants, meter, traffic, config);
-    const slice = new TimeSlice(clock);
+    const sliceOf: Services["sliceOf"] = ({ slice }) => slice ?? dependencies.scheduler.own;
     this.#logger = dependencies.logger;
     this.#services = {
       partitions,
@@ -215,8 +216,8 @@ class Coordinator implements DatabaseWithJobs {
       clock,
       time,
       newUuid,
-      localReads: new LocalReads(partitions, local, tables, slice),
-      slice,
+      localReads: new LocalReads(partitions, local, tables, sliceOf),
+      sliceOf,
       statistics: new TableStatistics(partitions, local, clock),
       sweepTable: (table) => sweeps.runNow(this.jobs.tableSweeper.taskFor(table)),
       untilClosed: (tableName, deadlineMs) => this.jobs.tableChanges.untilClosed(tableName, deadlineMs),

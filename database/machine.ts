@@ -6,6 +6,7 @@ import { ByteWriter } from "../core/byte-writer.js";
 import type { Clock } from "../core/clock.js";
 import { CoveyError } from "../core/errors.js";
 import type { PartitionId } from "../core/ids.js";
+import type { TimeSlice } from "../core/scheduler.js";
 import type {
   Effect,
   Evaluation,
@@ -14,7 +15,6 @@ import type {
   WriteCommand,
   WriteContext,
 } from "../replication/machine.js";
-import { TimeSlice } from "../replication/time-slice.js";
 import { encodeCandidates } from "./commands/candidates-request.js";
 import { encodeClockState, encodeOpenedPage } from "./commands/change-commands.js";
 import {
@@ -119,7 +119,6 @@ export function createMachine(dependencies: MachineDependencies): PartitionMachi
 
 class DatabaseMachine implements PartitionMachine {
   readonly #tables: TableLookup;
-  readonly #slice: TimeSlice;
   readonly #outboxes: MachineDependencies["outboxes"];
   readonly #services: ParticipantInputs;
   readonly #search: CandidateServices;
@@ -143,7 +142,6 @@ class DatabaseMachine implements PartitionMachine {
     this.#time = time ?? (() => AS_READ);
     this.#expiryLeadMs = expiryLeadMs ?? (() => 0);
     this.#tables = tables;
-    this.#slice = new TimeSlice(clock);
     this.#search = { tables, vectors, clock };
     this.#outboxes = outboxes;
     this.#splits = new SplitWrites({
@@ -212,18 +210,18 @@ class DatabaseMachine implements PartitionMachine {
     }
   }
 
-  async read(bytes: Uint8Array, allRows: PartitionView): Promise<Uint8Array> {
+  async read(bytes: Uint8Array, allRows: PartitionView, slice: TimeSlice): Promise<Uint8Array> {
     const request = decodeReadRequest(bytes);
     const view = ownRows(allRows);
     switch (request.kind) {
       case "otherHalf":
         return encodeKeys(await readOtherHalf(request.gte, allRows));
       case "get":
-        return await readStoredItems(request, view, this.#tables, this.#slice);
+        return await readStoredItems(request, view, this.#tables, slice);
       case "page":
-        return encodePage(await readPage(request, view, this.#tables, this.#slice));
+        return encodePage(await readPage(request, view, this.#tables, slice));
       case "candidates":
-        return encodeCandidates(await readCandidates(request, allRows, this.#search));
+        return encodeCandidates(await readCandidates(request, allRows, this.#search, slice));
       case "statistics":
         return await readStatistics(request, view);
       case "sizes":
@@ -241,7 +239,7 @@ class DatabaseMachine implements PartitionMachine {
       case "queuePage":
       case "queueProgress":
       case "tombstones":
-        return await readQueue(request, allRows, this.#tables, this.#slice);
+        return await readQueue(request, allRows, this.#tables, slice);
       case "clock":
         return encodeClockState(await readClockState(view));
       case "changes":
@@ -249,7 +247,7 @@ class DatabaseMachine implements PartitionMachine {
       case "items":
         return encodeOpenedPage(await readItemPage(request, view, this.#tables));
       case "inspect":
-        return await readVersionedItems(request, view, this.#tables, this.#slice);
+        return await readVersionedItems(request, view, this.#tables, slice);
       case "record":
       case "claim":
         return await readTransactionRow(request, view);

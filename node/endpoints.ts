@@ -16,7 +16,6 @@ import { NodeLoad } from "./composition/node-load.js";
 import type { NodeStatus } from "./composition/node-status.js";
 import { BackupAdmin } from "./composition/backup-admin.js";
 import type { ClusterServices } from "./runtime/cluster-services.js";
-import { coreContention } from "./core-contention.js";
 import { createClusterService } from "./grpc/cluster-service.js";
 import { createDatabaseService } from "./grpc/database-service.js";
 import { GrpcIntake } from "./grpc/grpc-intake.js";
@@ -93,8 +92,6 @@ export class Endpoints {
     this.#admission = new Admission({
       clock: options.clock,
       costMax: options.config.admissionCostMax,
-      idleMs: () => performance.nodeTiming.idleTime,
-      contention: coreContention(options.clock),
     });
     registerAdmissionMetrics(options.metrics.registry, this.#admission);
     this.#arrivals = new Arrivals(options.clock);
@@ -157,6 +154,7 @@ export class Endpoints {
     const runner = new CallRunner({
       database: this.#database,
       admission: this.#admission,
+      scheduler: this.#options.scheduler,
       memory,
       clock,
       arrivedMs: () => this.#arrivals.earliestMs(),
@@ -169,6 +167,7 @@ export class Endpoints {
     const pipeline = new PipelineHandler({
       runner,
       cluster: status,
+      scheduler: this.#options.scheduler,
       clock,
       memory,
       callsInFlightMax: requestsInFlightMax,
@@ -221,6 +220,7 @@ export class Endpoints {
       tls: this.#options.tls,
       database: this.#database,
       admission: this.#admission,
+      scheduler: this.#options.scheduler,
       clock,
       arrivedMs: () => this.#arrivals.earliestMs(),
       logger,

@@ -6,8 +6,8 @@
 import { BoundedMap } from "../core/bounded-map.js";
 import type { Clock } from "../core/clock.js";
 import { CoveyError, throttled, validationError } from "../core/errors.js";
-import { pause } from "../core/async/pause.js";
 import type { TracePart } from "../core/request-trace.js";
+import type { Scheduler, TimeSlice } from "../core/scheduler.js";
 import type { Database } from "../database/database.js";
 import { effectOf, operationNamed } from "../database/operations/index.js";
 import { actionsOf, requestBytesMaxOf } from "../database/operations/request-limits.js";
@@ -15,9 +15,8 @@ import { firstTableOf } from "../database/operations/request-tables.js";
 import type { RawInput } from "../database/operations/traits.js";
 import { tableNameOf } from "../database/validation/table-name.js";
 import type { Session } from "../replication/partitions.js";
-import { TimeSlice, TimeSlices } from "../replication/time-slice.js";
 import type { Admission, Ticket } from "./admission/admission.js";
-import { Overloaded } from "./admission/refusals.js";
+import type { Overloaded } from "./admission/refusals.js";
 import type { RequestAttempt } from "./attempt.js";
 import type { Logger } from "./logging.js";
 import type { MemoryAccount } from "./memory/memory-account.js";
@@ -27,6 +26,7 @@ import { cpuBudgetExhausted } from "./security/cpu-budget.js";
 export interface OperationRunnerOptions {
   readonly database: Pick<Database, "operations" | "execute">;
   readonly admission: Admission;
+  readonly scheduler: Scheduler;
   readonly memory: Pick<MemoryAccount, "responses">;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -91,18 +91,12 @@ export class OperationRunner {
   readonly #options: OperationRunnerOptions;
   /** When each principal was last named in a warning. */
   readonly #warnedMs = new BoundedMap<string | undefined, number>(WARNED_MAX);
-  /** Spreads the parsing of large bodies over turns. */
-  readonly #parsing: TimeSlice;
-  /** Does the same for bodies that are neither small nor large. */
-  readonly #slices: TimeSlices;
   #running = 0;
   #waiting = 0;
 
   constructor(protocol: "HTTP" | "gRPC", options: OperationRunnerOptions) {
     this.#protocol = protocol;
     this.#options = options;
-    this.#parsing = new TimeSlice(options.clock);
-    this.#slices = new TimeSlices(options.clock);
   }
 
   /** Includes the requests that wait for admission. */
@@ -122,7 +116,7 @@ export class OperationRunner {
   }
 
   async #parseInSlice<T>(request: Unparsed, parseAndRun: () => T | Promise<T>): Promise<T> {
-    const slice = this.#slices.of(ownerOf(request.auth));
+    const slice = this.#options.scheduler.sliceOf(ownerOf(request.auth));
     const startByMs = request.arrivedMs + this.#timeoutMsOf(request) * START_PART;
     const mustWait = slice.isUsedUp;
     while (slice.isUsedUp) {
@@ -135,7 +129,7 @@ export class OperationRunner {
   }
 
   async #withLargeBody<T>(request: Unparsed, parseAndRun: () => T | Promise<T>): Promise<T> {
-    const { admission } = this.#options;
+    const { admission, scheduler } = this.#options;
     const { auth, requestBytes, isClientGone, arrivedMs } = request;
     const operation = operationNamed(request.operation);
     if (operation !== undefined) {
@@ -145,48 +139,41 @@ export class OperationRunner {
       await auth?.requireAnyOf?.(actionsOf(operation));
     }
     const startByMs = arrivedMs + this.#timeoutMsOf(request) * START_PART;
-    const admitted = admission.admitUnparsed({
-      owner: ownerOf(auth),
-      requestBytes,
-      isClientGone,
-      arrivedMs,
-      startByMs,
-    });
-    const hasWaited = admitted instanceof Promise;
-    const ticket = hasWaited ? await this.#untilAdmitted(admitted, request) : admitted;
-    let servedBytes = 0;
-    try {
-      const result = await this.#parseInTurn(request, startByMs, parseAndRun);
-      servedBytes = requestBytes;
-      return result;
-    } finally {
-      admission.finish(ticket, servedBytes);
-    }
-  }
-
-  /** Waits until the principal may parse again, and charges it for what `parseAndRun` does before it first waits. */
-  async #parseInTurn<T>(request: Unparsed, startByMs: number, parseAndRun: () => T | Promise<T>): Promise<T> {
-    const { admission, clock } = this.#options;
-    const owner = ownerOf(request.auth);
-    for (;;) {
-      const nowMs = clock.monotonicMs();
-      const waitMs = admission.parsingWaitMs(owner);
-      if (waitMs > 0) {
-        if (nowMs >= startByMs || request.isClientGone()) throw throttled("time for parsing large requests");
-        await pause(clock, Math.min(waitMs, startByMs - nowMs));
-      } else if (this.#parsing.isUsedUp) {
-        await this.#parsing.nextTurn();
-      } else {
-        if (request.auth?.renew() === false) throw authRevoked();
-        return admission.chargeParsing(owner, () => this.#parsing.measure(parseAndRun));
+    const slice = scheduler.sliceOf(ownerOf(auth));
+    const ticket = admission.ticketForUnparsed({ slice, requestBytes, isClientGone, arrivedMs, startByMs });
+    const parse = async (): Promise<T> => {
+      let servedBytes = 0;
+      try {
+        if (auth?.renew() === false) throw authRevoked();
+        const result = await slice.begin(parseAndRun);
+        servedBytes = requestBytes;
+        return result;
+      } finally {
+        ticket.finish(servedBytes);
       }
-    }
+    };
+    return await (ticket.tryToStart() ? parse() : this.#whenAdmitted(ticket, request, parse));
   }
 
   /** Resolves to the response as UTF-8 JSON. The operation id must already include the client's scope (A5). */
-  async run(request: OperationRequest): Promise<Uint8Array> {
-    const { database, admission, memory, clock, requestsInFlightMax } = this.#options;
-    if (this.#running >= requestsInFlightMax) throw throttled(`${this.#protocol} requests to this node`);
+  run(request: OperationRequest): Promise<Uint8Array> {
+    const { scheduler, requestsInFlightMax } = this.#options;
+    if (this.#running >= requestsInFlightMax)
+      return Promise.reject(throttled(`${this.#protocol} requests to this node`));
+    const slice = scheduler.sliceOf(ownerOf(request.auth));
+    const ticket = this.#ticketFor(request, slice);
+    return ticket.tryToStart()
+      ? this.#execute(request, slice, ticket, false)
+      : this.#whenAdmitted(ticket, request, () => this.#execute(request, slice, ticket, true));
+  }
+
+  async #execute(
+    request: OperationRequest,
+    slice: TimeSlice,
+    ticket: Ticket,
+    hasWaited: boolean,
+  ): Promise<Uint8Array> {
+    const { database, memory, clock } = this.#options;
     const { operation, input, auth } = request;
     const timeoutMs = this.#timeoutMsOf(request);
     const context = {
@@ -202,13 +189,11 @@ export class OperationRunner {
       signedRegion: request.signedRegion,
       selectsReplica: request.selectsReplica,
       trace: request.trace,
+      slice,
       shouldStop: () =>
         request.isClientGone() || clock.monotonicMs() > request.arrivedMs + timeoutMs * STOP_PART,
       work: { readBytes: 0 },
     };
-    const admitted = this.#admit(request, timeoutMs);
-    const hasWaited = admitted instanceof Promise;
-    const ticket = hasWaited ? await this.#untilAdmitted(admitted, request) : admitted;
     let responseBytes = 0;
     this.#running++;
     try {
@@ -216,16 +201,15 @@ export class OperationRunner {
       memory.responses.of(ownerOf(auth)).requireWithinLimit();
       if (hasWaited && auth?.cpuBudget?.isExhausted === true) throw cpuBudgetExhausted();
       // The server charges the CPU budget only for what happens before the first wait (W9).
-      const running = hasWaited
-        ? charged(auth, () => database.execute(operation, input, context))
-        : database.execute(operation, input, context);
+      const execute = (): Promise<Uint8Array> => database.execute(operation, input, context);
+      const running = slice.begin(hasWaited ? () => charged(auth, execute) : execute);
       const known = auth && operationNamed(operation);
       const response = await (known ? audited(auth, known, input, running) : running);
       responseBytes = response.length;
       return response;
     } finally {
       this.#running--;
-      admission.finish(ticket, Math.max(responseBytes, context.work.readBytes));
+      ticket.finish(Math.max(responseBytes, context.work.readBytes));
     }
   }
 
@@ -234,14 +218,14 @@ export class OperationRunner {
     return Math.min(timeoutMs || requestTimeoutMs, requestTimeoutMs);
   }
 
-  #admit(request: OperationRequest, timeoutMs: number): Ticket | Promise<Ticket> {
+  #ticketFor(request: OperationRequest, slice: TimeSlice): Ticket {
     const { operation, arrivedMs } = request;
     const traits = operationNamed(operation);
     const input = (request.input ?? {}) as RawInput;
     // A change to a table does not queue behind its writes, because it may be meant to stop them.
     const table = traits === undefined || traits.effect === "definition" ? "" : firstTableOf(traits, input);
-    return this.#options.admission.admit({
-      owner: ownerOf(request.auth),
+    return this.#options.admission.ticketFor({
+      slice,
       table: table.length > TABLE_LENGTH_MAX ? "" : tableNameOf(table),
       operation,
       isRead: effectOf(operation, input) === "read",
@@ -249,25 +233,34 @@ export class OperationRunner {
       itemCount: Math.min(traits?.itemCount?.(input) || 1, ITEMS_MAX),
       resultBytesMax: () => traits?.resultBytesMax(input) ?? 0,
       arrivedMs,
-      startByMs: arrivedMs + timeoutMs * START_PART,
+      startByMs: arrivedMs + this.#timeoutMsOf(request) * START_PART,
       isClientGone: request.isClientGone,
     });
   }
 
-  async #untilAdmitted(admitted: Promise<Ticket>, request: Unparsed): Promise<Ticket> {
+  /** Calls `start` at the moment when the request is admitted. Rejects with Overloaded if it is refused. */
+  #whenAdmitted<T>(ticket: Ticket, request: Unparsed, start: () => Promise<T>): Promise<T> {
     const span = request.trace?.begin("admission");
     this.#waiting++;
     request.auth?.cpuBudget?.countWaiting(1);
-    try {
-      return await admitted;
-    } catch (error) {
-      if (error instanceof Overloaded && !request.isClientGone()) this.#warn(request, error);
-      throw error;
-    } finally {
+    const endWait = (): void => {
       this.#waiting--;
       request.auth?.cpuBudget?.countWaiting(-1);
       span?.end();
-    }
+    };
+    return new Promise((resolve, reject) =>
+      ticket.wait(
+        () => {
+          endWait();
+          resolve(start());
+        },
+        (error) => {
+          endWait();
+          if (!request.isClientGone()) this.#warn(request, error);
+          reject(error);
+        },
+      ),
+    );
   }
 
   /** Tells the operator who is being throttled, which the metrics do not. */

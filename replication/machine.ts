@@ -8,6 +8,7 @@
  */
 import type { LogIndex } from "../core/ids.js";
 import type { Position } from "../core/position.js";
+import type { TimeSlice } from "../core/scheduler.js";
 import type { Range, Row } from "../storage/store.js";
 import type { PartitionRange } from "./log/range-record.js";
 
@@ -104,7 +105,7 @@ export interface CachedView extends Pick<PartitionView, "lockOf"> {
 }
 
 /** A function that serves one read in place of `PartitionMachine.read`. */
-export type ViewRead = (view: PartitionView) => Promise<Uint8Array>;
+export type ViewRead = (view: PartitionView, slice: TimeSlice) => Promise<Uint8Array>;
 
 export interface PartitionMachine {
   /**
@@ -114,7 +115,7 @@ export interface PartitionMachine {
   decodeWrite(command: Uint8Array): WriteCommand;
   /**
    * Serves a read from a view that is as fresh as the caller requested. A thrown CoveyError is passed to the caller,
-   * unless `isTransient` is true for it. In that case the read is retried, here or at another replica.
+   * unless `isTransient` is true for it. In that case the read is retried, here or at another replica. Long work must run in `slice`.
    */
-  read(request: Uint8Array, view: PartitionView): Promise<Uint8Array>;
+  read(request: Uint8Array, view: PartitionView, slice: TimeSlice): Promise<Uint8Array>;
 }

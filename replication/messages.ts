@@ -161,6 +161,8 @@ export interface QuorumReadRequest extends MessageHeader {
   /** Request id, unique even across restarts of the sender. */
   readonly requestId: number;
   readonly command: Uint8Array;
+  /** See `Forward`. */
+  readonly principal?: string | undefined;
 }
 
 /** A voter's reply to a `QuorumReadRequest`. Only voters in the request's epoch reply (see quorum-read.ts). */
@@ -204,6 +206,8 @@ export interface Forward extends PartitionRequest {
   readonly hopsLeft: number;
   /** Empty or absent if the request is not traced. See core/request-trace.ts. */
   readonly trace?: string | undefined;
+  /** Whose time the request uses (S23). Absent if its signature was not verified, or if the sender runs 0.2.0. */
+  readonly principal?: string | undefined;
 }
 
 export interface ForwardReply {
@@ -225,6 +229,8 @@ export interface ForwardReply {
   readonly isMoved?: boolean | undefined;
   /** The node that served the request or that the sender believes is the leader. Empty if unknown. */
   readonly leader: NodeId;
+  /** The time that the request's steps took on the replica, for the coordinator's admission (S23). 0 from release 0.2.0. */
+  readonly usedMicroseconds: number;
 }
 
 /** Carries topology documents and bootstrap messages as opaque bytes, which `node` interprets. */

@@ -7,6 +7,7 @@ import { CoveyError } from "../core/errors.js";
 import type { LogIndex, PartitionId } from "../core/ids.js";
 import type { PartitionMap } from "../core/partition-map.js";
 import type { RequestTrace } from "../core/request-trace.js";
+import type { TimeSlice } from "../core/scheduler.js";
 import type { ViewRead } from "./machine.js";
 
 export type Consistency = "strong" | "eventual";
@@ -27,6 +28,8 @@ interface RequestOptions {
   /** The client's session, if it has one that spans several nodes (R37). */
   readonly session?: Session | undefined;
   readonly trace?: RequestTrace | undefined;
+  /** Says whose time the request uses, here and at the replica (S23). Defaults to the node's own. */
+  readonly slice?: TimeSlice | undefined;
 }
 
 export interface WriteOptions extends RequestOptions {

@@ -124,6 +124,7 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
       clock,
       random,
       background: options.background,
+      scheduler: options.scheduler,
       transport,
       settings,
       continueTrace,

@@ -4,9 +4,9 @@
  */
 import { createHash, hash } from "node:crypto";
 import { forEachSlice } from "../../core/byte-slices.js";
-import type { Clock } from "../../core/clock.js";
 import { BoundedMap } from "../../core/bounded-map.js";
 import { canonicalHeaderValue, canonicalTarget, signatureDate } from "../../core/signature.js";
+import type { TimeSlice } from "../../core/scheduler.js";
 import {
   epochMsOf,
   headerValue,
@@ -58,9 +58,9 @@ const MISMATCH =
 export type SignedBody = Uint8Array | { readonly sha256: string };
 
 /** Hashes a large body in several turns of the event loop. */
-export async function hashInSlices(body: Uint8Array, clock: Clock): Promise<SignedBody> {
+export async function hashInSlices(body: Uint8Array, slice: TimeSlice): Promise<SignedBody> {
   const sha256 = createHash("sha256");
-  await forEachSlice([body], clock, (slice) => void sha256.update(slice));
+  await forEachSlice([body], slice, (bytes) => void sha256.update(bytes));
   return { sha256: sha256.digest("hex") };
 }
 

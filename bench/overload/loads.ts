@@ -1,6 +1,13 @@
 /** The tenants' tables and the requests that they send. */
 import { createTableInput, FIRST_REVISION, itemOf, keyOf, TABLE, toWireItem } from "../load/items.js";
-import { indexInput, randomVector, searchInput, tableInput, vectorItem } from "../vectors/requests.js";
+import {
+  indexInput,
+  randomVector,
+  searchInput,
+  tableInput,
+  vectorItem,
+  type WireVector,
+} from "../vectors/requests.js";
 
 /** The noisy tenant has the benchmark table, one with large items and two with vectors. The quiet tenant has a table of its own. */
 export const TABLES = {
@@ -64,9 +71,9 @@ export const LOADS = {
     ],
   },
   /** Finds the one small item of its table. */
-  cheapSearch: { count: 1, request: () => nearSearch(2) },
+  cheapSearch: { count: 1, request: () => nearSearch(randomVector(2)) },
   /** Must read all large items of the same table, because they are equally near. */
-  nearSearch: { count: 1, request: () => nearSearch(1) },
+  nearSearch: { count: 1, request: () => nearSearch(randomVector(1).with(0, { N: "10" })) },
   /** A small write whose condition uses up its work budget. */
   condition: {
     count: MAP_ITEMS,
@@ -126,8 +133,8 @@ export function* nearItemRequests(): Generator<[operation: string, input: Record
   yield ["PutItem", { TableName, Item: vectorItem(NEAR_ITEMS, randomVector(2)) }];
 }
 
-function nearSearch(seed: number): [operation: string, input: object] {
-  const input = searchInput({ table: TABLES.near, distance: "COSINE" }, randomVector(seed));
+function nearSearch(vector: WireVector): [operation: string, input: object] {
+  const input = searchInput({ table: TABLES.near, distance: "COSINE" }, vector);
   return ["SearchVectors", { ...input, TopK: 1, ProjectionExpression: "id" }];
 }
 

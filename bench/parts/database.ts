@@ -14,6 +14,7 @@ import { ClusterSecret } from "../../access/secret/cluster-secret.js";
 import { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
 import { SeededRandom } from "../../core/random.js";
 import { SystemClock } from "../../core/system.js";
+import { Scheduler } from "../../core/scheduler.js";
 import { createDatabase } from "../../database/create-database.js";
 import { createMachine } from "../../database/machine.js";
 import { CACHED_KEYS } from "../../database/records/cached-keys.js";
@@ -56,6 +57,7 @@ const database = createDatabase({
   tables,
   clock,
   background: new Background({ clock }),
+  scheduler: new Scheduler(clock),
   random: new SeededRandom(1),
   newUuid: randomUUID,
   logger: NO_LOG,

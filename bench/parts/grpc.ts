@@ -14,6 +14,7 @@ import { Registry } from "prom-client";
 import { CoveyClient } from "../../client/index.js";
 import { toWire } from "../../client/request-shape.js";
 import { SystemClock } from "../../core/system.js";
+import { Scheduler } from "../../core/scheduler.js";
 import { Admission } from "../../node/admission/admission.js";
 import { createClusterService } from "../../node/grpc/cluster-service.js";
 import type { ClusterView, NodeView } from "../../node/grpc/cluster-view.js";
@@ -225,18 +226,27 @@ async function serve(): Promise<void> {
     }),
   };
   const memory = new MemoryAccount(512 * 1024 * 1024);
+  const scheduler = new Scheduler(clock);
   const runner = new CallRunner({
     memory,
     database,
     clock,
-    admission: new Admission({ clock, costMax: 256, idleMs: () => performance.nodeTiming.idleTime }),
+    admission: new Admission({ clock, costMax: 256 }),
+    scheduler,
     arrivedMs: () => clock.monotonicMs(),
     logger: pino({ level: "silent" }),
     metrics: new RequestMetrics(new Registry()),
     requestTimeoutMs: 10_000,
     requestsInFlightMax: 10_000,
   });
-  const pipeline = new PipelineHandler({ runner, cluster, clock, memory, callsInFlightMax: 1_024 });
+  const pipeline = new PipelineHandler({
+    runner,
+    cluster,
+    clock,
+    scheduler,
+    memory,
+    callsInFlightMax: 1_024,
+  });
   const server = createGrpcServer({
     host: "127.0.0.1",
     port: 0,

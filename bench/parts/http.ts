@@ -11,6 +11,7 @@ import { connect } from "node:net";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { SystemClock } from "../../core/system.js";
+import { Scheduler } from "../../core/scheduler.js";
 import { Admission } from "../../node/admission/admission.js";
 import { createDynamoDbServer } from "../../node/http/dynamodb-server.js";
 import { createLogger } from "../../node/logging.js";
@@ -32,7 +33,8 @@ async function serve(): Promise<void> {
   const server = createDynamoDbServer({
     database: { operations: new Set(["GetItem"]), execute: () => Promise.resolve(response) },
     clock,
-    admission: new Admission({ clock, costMax: 256, idleMs: () => performance.nodeTiming.idleTime }),
+    admission: new Admission({ clock, costMax: 256 }),
+    scheduler: new Scheduler(clock),
     arrivedMs: () => clock.monotonicMs(),
     logger: createLogger({ level: "warn", node: "bench" }),
     metrics: createMetrics({ processMetrics: false }),

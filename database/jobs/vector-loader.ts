@@ -3,6 +3,7 @@
  * There is a group for each index and partition, so it visits only those that something has happened to.
  */
 import { CoveyError } from "../../core/errors.js";
+import type { Scheduler, TimeSlice } from "../../core/scheduler.js";
 import { globalIndexRows } from "../records/derived-key.js";
 import { vectorIndexesOf } from "../tables/derived-data.js";
 import { vectorIndexAt } from "../vectors/candidates-read.js";
@@ -17,6 +18,7 @@ const UPDATES: Task = { id: "updates", partition: 0 };
 
 export interface VectorLoaderOptions extends JobContext {
   readonly vectors: VectorCache;
+  readonly scheduler: Scheduler;
 }
 
 export class VectorLoader implements Job {
@@ -27,6 +29,7 @@ export class VectorLoader implements Job {
   readonly concurrency = 2;
   readonly retry = "nextPoll";
   readonly #options: VectorLoaderOptions;
+  readonly #slice: TimeSlice;
   /** The indexes to load, as of one generation of the catalog. */
   #wanted: readonly Omit<GroupSource, "view">[] = [];
   #generation: number | undefined;
@@ -36,6 +39,7 @@ export class VectorLoader implements Job {
 
   constructor(options: VectorLoaderOptions) {
     this.#options = options;
+    this.#slice = options.scheduler.ownSlice("vectors");
   }
 
   find(): readonly Task[] {
@@ -49,7 +53,7 @@ export class VectorLoader implements Job {
     const { vectors } = this.#options;
     if (task === LOADS && this.#mustPreload) await this.#preload();
     for (const group of [...vectors.due].filter(({ isLoading }) => isLoading === (task === LOADS))) {
-      const source = await vectors.slice.run(() => this.#sourceOf(group));
+      const source = await this.#slice.run(() => this.#sourceOf(group));
       if (source === undefined) vectors.drop(group);
       else if (!attempt.signal.aborted) await this.#update(group, source, attempt);
     }
@@ -75,7 +79,7 @@ export class VectorLoader implements Job {
     const { local, vectors } = this.#options;
     this.#mayLackGroups = false;
     for (const wanted of this.#indexes())
-      await vectors.slice.run(() => {
+      await this.#slice.run(() => {
         for (const { view } of local.localPartitions()) vectors.preload({ ...wanted, view });
         this.#mayLackGroups ||= !vectors.hasSpareMemory;
       });
@@ -89,7 +93,7 @@ export class VectorLoader implements Job {
       while (group.isBehind(lastChange)) await step(() => group.advance(source));
       // Drop small groups: each wastes most of a page, and reloading it takes only one read.
       if (source.index.partition.length > 0 && (group.codes?.count ?? 0) < BATCH_ROWS) vectors.drop(group);
-      else await vectors.slice.run(() => vectors.checkCenter(group, source));
+      else await this.#slice.run(() => vectors.checkCenter(group, source));
       if (group.lastChange === lastChange && this.#circumstances === circumstances) vectors.due.delete(group);
     } catch (error) {
       if (error instanceof CoveyError) deferFailure(error);
@@ -109,7 +113,7 @@ export class VectorLoader implements Job {
     const index = vectorIndexAt(this.#options.tables, prefix);
     if (index === undefined || index.state === "closing" || view?.range.depth !== range.depth)
       return undefined;
-    return { view, index, prefix };
+    return { view, index, prefix, slice: this.#slice };
   }
 
   #indexes(): readonly Omit<GroupSource, "view">[] {
@@ -119,7 +123,7 @@ export class VectorLoader implements Job {
     return (this.#wanted = tables.all().flatMap((table) =>
       vectorIndexesOf(table)
         .filter(({ state, partition }) => state !== "closing" && partition.length === 0)
-        .map((index) => ({ index, prefix: globalIndexRows(table.id, index.id) })),
+        .map((index) => ({ index, slice: this.#slice, prefix: globalIndexRows(table.id, index.id) })),
     ));
   }
 }

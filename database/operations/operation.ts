@@ -3,8 +3,8 @@ import type { Account } from "../../access/identities/account.js";
 import type { Permission } from "../../access/permission.js";
 import type { Clock } from "../../core/clock.js";
 import type { Epoch } from "../../core/ids.js";
+import type { TimeSlice } from "../../core/scheduler.js";
 import type { PartitionRouter } from "../../replication/partitions.js";
-import type { TimeSlice } from "../../replication/time-slice.js";
 import type { BackupServices } from "../backup/backup-services.js";
 import type { Capacity } from "../capacity/capacity.js";
 import type { DatabaseConfig } from "../database-config.js";
@@ -70,11 +70,8 @@ export interface Services {
   readonly traffic: TrafficSampler;
   readonly clock: Clock;
   readonly time: ReferenceTime;
-  /**
-   * Runs CPU-heavy steps, such as parsing or traversing whole items, in time slices. A single request may have many
-   * such steps.
-   */
-  readonly slice: TimeSlice;
+  /** Returns the slice for a request's long steps, such as parsing or traversing whole items. */
+  readonly sliceOf: (request: Pick<RequestContext, "slice">) => TimeSlice;
   /** Returns a random UUID string. */
   readonly newUuid: () => string;
   /** Returns this node's copy of the users and roles, which `tables.refresh` also updates. */

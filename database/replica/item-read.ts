@@ -1,8 +1,8 @@
 /** Point reads at a replica. */
 import { bytesToMapKey } from "../../core/bytes.js";
 import { decodeItem, encodeItem } from "../../core/items/item-codec.js";
+import type { TimeSlice } from "../../core/scheduler.js";
 import type { CachedView, PartitionView } from "../../replication/machine.js";
-import { UNSLICED_BYTES, type TimeSlice } from "../../replication/time-slice.js";
 import { bindTrusted } from "../commands/clauses.js";
 import type { GetRequest } from "../commands/read-request.js";
 import { encodeFoundItems, type FoundItem } from "../commands/read-result.js";
@@ -27,6 +27,9 @@ import {
 import { jsonOfRow } from "../sealing/sealed-item.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import { distinctKeys } from "./draft.js";
+
+/** A read handles this many bytes of plain rows before it starts to use the slice. Most reads are smaller. */
+export const UNSLICED_BYTES = 64 * 1024;
 
 const NO_BYTES = new Uint8Array(0);
 

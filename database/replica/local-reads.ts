@@ -1,10 +1,10 @@
 /** Fast paths for a coordinator that holds a replica of the partition. They skip encoding the request and result. */
 import { CoveyError, isTransient } from "../../core/errors.js";
 import type { PartitionId } from "../../core/ids.js";
+import type { TimeSlice } from "../../core/scheduler.js";
 import type { CachedPartitions } from "../../replication/local-partitions.js";
-import type { CachedView, PartitionView } from "../../replication/machine.js";
+import type { CachedView, ViewRead } from "../../replication/machine.js";
 import { type PartitionRouter, type ReadOptions, followSplits } from "../../replication/partitions.js";
-import type { TimeSlice } from "../../replication/time-slice.js";
 import { encodeReadRequest, type GetRequest, type PageRequest } from "../commands/read-request.js";
 import { decodePage, type FoundItem, type Page } from "../commands/read-result.js";
 import type { TableLookup } from "../tables/table-catalog.js";
@@ -18,10 +18,15 @@ export class LocalReads {
   readonly #partitions: PartitionRouter;
   readonly #local: CachedPartitions;
   readonly #tables: TableLookup;
-  readonly #slice: TimeSlice;
+  readonly #sliceOf: (options: ReadOptions) => TimeSlice;
 
-  constructor(partitions: PartitionRouter, local: CachedPartitions, tables: TableLookup, slice: TimeSlice) {
-    this.#slice = slice;
+  constructor(
+    partitions: PartitionRouter,
+    local: CachedPartitions,
+    tables: TableLookup,
+    sliceOf: (options: ReadOptions) => TimeSlice,
+  ) {
+    this.#sliceOf = sliceOf;
     this.#partitions = partitions;
     this.#local = local;
     this.#tables = tables;
@@ -34,7 +39,7 @@ export class LocalReads {
     options: ReadOptions,
   ): readonly (FoundItem | undefined)[] | undefined {
     return this.#fromCache(partition, options, (view) =>
-      readCachedItems(request, view, this.#tables, this.#slice),
+      readCachedItems(request, view, this.#tables, this.#sliceOf(options)),
     );
   }
 
@@ -50,7 +55,7 @@ export class LocalReads {
   ): Uint8Array | undefined {
     return this.#fromCache(partition, options, (view) =>
       view.lend(() => {
-        const page = readCachedPage(request, view, this.#tables, this.#slice);
+        const page = readCachedPage(request, view, this.#tables, this.#sliceOf(options));
         return page && respond(page);
       }),
     );
@@ -59,8 +64,8 @@ export class LocalReads {
   /** Reads a page of the rows with one token from any eligible replica. Throws the same errors as `Partitions.read`. */
   async page(token: number, request: PageRequest, options: ReadOptions): Promise<Page> {
     let page: Page | undefined;
-    const readHere = async (view: PartitionView): Promise<Uint8Array> => {
-      page = await readPage(request, view, this.#tables, this.#slice);
+    const readHere: ViewRead = async (view, slice) => {
+      page = await readPage(request, view, this.#tables, slice);
       return READ_HERE;
     };
     const result = await followSplits(this.#partitions, (now) =>

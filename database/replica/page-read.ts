@@ -9,8 +9,8 @@ import { RecordKind } from "../../core/record-kind.js";
 import { decodeItem, encodeItem } from "../../core/items/item-codec.js";
 import { REQUEST_WORK_MAX, WorkBudget, WorkExceededError } from "../../core/items/work-budget.js";
 import type { CachedView, PartitionView, Range, Row } from "../../replication/machine.js";
-import { UNSLICED_BYTES, type TimeSlice } from "../../replication/time-slice.js";
 import { isInOneCollection } from "../../core/items/key-layout.js";
+import type { TimeSlice } from "../../core/scheduler.js";
 import { bindTrusted, type BoundClauses } from "../commands/clauses.js";
 import type { PageRequest } from "../commands/read-request.js";
 import type { Page } from "../commands/read-result.js";
@@ -23,6 +23,7 @@ import { sizeOfStored } from "../records/stored-item.js";
 import { readDerivedList, refuseClosedTable } from "../records/table-statistics-record.js";
 import { jsonOfRow } from "../sealing/sealed-item.js";
 import type { TableLookup } from "../tables/table-catalog.js";
+import { UNSLICED_BYTES } from "./item-read.js";
 
 /** Size of the first batch if the page has no row limit, so that a short Query takes only one small read. */
 const BATCH_ROWS_FIRST = 32;

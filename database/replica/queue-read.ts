@@ -3,8 +3,8 @@ import { compareBytes, laterKey } from "../../core/bytes.js";
 import { CoveyError } from "../../core/errors.js";
 import { encodeItem } from "../../core/items/item-codec.js";
 import { comparePositions } from "../../core/position.js";
+import type { TimeSlice } from "../../core/scheduler.js";
 import type { PartitionView, Row } from "../../replication/machine.js";
-import type { TimeSlice } from "../../replication/time-slice.js";
 import { STALE_REVISION } from "../commands/global-commands.js";
 import {
   encodeQueuePage,

@@ -22,7 +22,7 @@ export interface AttemptRef {
   readonly attempt: Attempt;
 }
 
-export type CallOptions = Pick<WriteOptions, "deadlineMs" | "session" | "trace">;
+export type CallOptions = Pick<WriteOptions, "deadlineMs" | "session" | "trace" | "slice">;
 
 /** The final outcome of an attempt. */
 export type Settled =
@@ -76,9 +76,9 @@ export class ParticipantClient {
   ): Promise<void> {
     const command = { kind: "transaction", step: "finish", token, attempt, index, second, keys } as const;
     // Omit the caller's operation id, because each repetition must be a new command that applies the next part (T17).
-    const { deadlineMs, session, trace } = options;
+    const { deadlineMs, session, trace, slice } = options;
     let result: TransactionResult;
-    do result = await this.send(partition, command, { deadlineMs, session, trace });
+    do result = await this.send(partition, command, { deadlineMs, session, trace, slice });
     while (result.kind === "unfinished");
   }
 

@@ -90,8 +90,8 @@ export class TransactionCoordinator {
     this.#attempts = coordinator.attempts;
     this.#request = request;
     this.#context = context;
-    const { deadlineMs, session, trace } = context;
-    this.#options = { deadlineMs, session, trace };
+    const { deadlineMs, session, trace, slice } = context;
+    this.#options = { deadlineMs, session, trace, slice };
     this.#placement = placementOf(request.actions, coordinator.partitions.current);
   }
 

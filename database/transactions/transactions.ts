@@ -106,9 +106,9 @@ export class Transactions {
     context: RequestContext,
   ): Promise<boolean> {
     if (clientToken === undefined) return false;
-    const { deadlineMs, trace } = context;
+    const { deadlineMs, trace, slice } = context;
     const token = scopedToken(clientToken, context);
-    return await this.#isCommitted(token, actions, { deadlineMs, trace });
+    return await this.#isCommitted(token, actions, { deadlineMs, trace, slice });
   }
 
   async #isCommitted(
@@ -129,10 +129,10 @@ export class Transactions {
   /** Returns true if the token is known to belong to this request. Throws if it belongs to another request (T13). */
   async #isClaimed(
     { token, hash, actions }: Omit<TransactionRequest, "operationId">,
-    { deadlineMs, trace, retry }: RequestContext,
+    { deadlineMs, trace, slice, retry }: RequestContext,
   ): Promise<boolean> {
     const request = encodeReadRequest({ kind: "claim", token });
-    const options = { consistency: "strong", deadlineMs, trace } as const;
+    const options = { consistency: "strong", deadlineMs, trace, slice } as const;
     const known = await followSplits(this.#options.partitions, (now) =>
       now.read(keeperOf(token, now), request, options),
     ).catch((error: unknown) => {
@@ -152,10 +152,10 @@ export class Transactions {
    */
   async #claim(
     claim: Pick<ClaimCommand, "token" | "hash" | "tableIds">,
-    { deadlineMs, trace }: RequestContext,
+    { deadlineMs, trace, slice }: RequestContext,
   ): Promise<void> {
     const command = { kind: "transaction", step: "claim", ...claim } as const;
-    const options = { ...REPEATABLE, deadlineMs, trace };
+    const options = { ...REPEATABLE, deadlineMs, trace, slice };
     const { kind } = await followSplits(this.#options.partitions, (now) =>
       new ParticipantClient(now).send(keeperOf(claim.token, now), command, options),
     );

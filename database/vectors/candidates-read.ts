@@ -4,6 +4,7 @@ import { bytesToMapKey } from "../../core/bytes.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import { reached } from "../../core/reached.js";
+import type { TimeSlice } from "../../core/scheduler.js";
 import type { PartitionView } from "../../replication/machine.js";
 import { rowKeyOf, type Candidates, type CandidatesRequest } from "../commands/candidates-request.js";
 import { bindTrusted } from "../commands/clauses.js";
@@ -42,10 +43,11 @@ export async function readCandidates(
   request: CandidatesRequest,
   view: PartitionView,
   services: CandidateServices,
+  slice: TimeSlice,
 ): Promise<Candidates> {
   const { group: prefix } = request;
   const index = vectorIndexAt(services.tables, prefix);
-  const result = index && (await new GroupScan(request, { view, index, prefix }, services).run());
+  const result = index && (await new GroupScan(request, { view, index, prefix, slice }, services).run());
   // This read throws if the store has failed, so we never serve a search from memory alone (M5).
   refuseDeletedSource({ gte: prefix }, await view.get(statisticsKey(tableIdOfItemKey(prefix))));
   if (result !== undefined) return result;
@@ -73,7 +75,7 @@ class GroupScan {
     const { count, clauses } = this.#request;
     if (count === 0) return { isComplete: true, workBytes: 0, candidates: [] };
     if (clauses.condition !== undefined)
-      this.#filter = await this.#vectors.slice.run(() =>
+      this.#filter = await this.#source.slice.run(() =>
         compileFilter(
           filtersOf(this.#source.index),
           bindTrusted(clauses, "SearchConditionExpression").condition!.root!,
@@ -97,7 +99,7 @@ class GroupScan {
     const { lastChange } = group;
     if (group.isBehind(lastChange)) await this.#awaitCodes(group, lastChange);
     if (group.isBehind(lastChange)) return false;
-    const { slice } = this.#vectors;
+    const { slice } = this.#source;
     const { codes } = group;
     if (codes === undefined) return !group.isDropped;
     const found = this.#request.isExact ? new BestCandidates(Infinity) : best;

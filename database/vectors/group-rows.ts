@@ -1,8 +1,9 @@
 /** Reads and decodes the rows of one group at a replica. */
 import { Semaphore } from "../../core/async/semaphore.js";
+import { BoundedMap } from "../../core/bounded-map.js";
 import { keyAfter, prefixEnd } from "../../core/bytes.js";
+import type { TimeSlice } from "../../core/scheduler.js";
 import type { PartitionView, Row } from "../../replication/machine.js";
-import type { TimeSlice } from "../../replication/time-slice.js";
 import { expandedLengthOf } from "../records/stored-item.js";
 import { ownRows } from "../replica/own-rows.js";
 import { jsonOfRow } from "../sealing/sealed-item.js";
@@ -13,6 +14,9 @@ import { decodeVectorRow, type VectorRow } from "./distance.js";
 /** A row can be 400 KB, so we limit both the batch size and the number of batches in memory. */
 export const BATCH_ROWS = 32;
 const BATCHES_MAX = 8;
+/** One principal gets this many of them, because its batches may wait long for its time. */
+const SHARE_MAX = 2;
+const PRINCIPALS_MAX = 10_000;
 
 /** A group, and the view through which to read it. */
 export interface GroupSource {
@@ -21,6 +25,8 @@ export interface GroupSource {
   readonly index: VectorIndex;
   /** The key prefix of the group's rows. */
   readonly prefix: Uint8Array;
+  /** Whose time the reading takes (V9). */
+  readonly slice: TimeSlice;
 }
 
 export interface GroupRow extends VectorRow {
@@ -32,17 +38,16 @@ export interface GroupRow extends VectorRow {
 /** One per node. Its methods reject with the store's errors, and with CoveyError if a row cannot be decrypted (E8). */
 export class GroupRows {
   readonly #tables: TableLookup;
-  readonly #slice: TimeSlice;
   readonly #batches = new Semaphore(BATCHES_MAX);
+  readonly #shares = new BoundedMap<string, Semaphore>(PRINCIPALS_MAX);
 
-  constructor(tables: TableLookup, slice: TimeSlice) {
+  constructor(tables: TableLookup) {
     this.#tables = tables;
-    this.#slice = slice;
   }
 
   /** Passes one batch of rows, from `gte` on, to `use`. Resolves to the start of the next batch, if there may be one. */
   scan(source: GroupSource, gte: Uint8Array, use: (row: GroupRow) => void): Promise<Uint8Array | undefined> {
-    return this.#batches.take(async () => {
+    return this.#inBatch(source, async () => {
       const range = { gte, lt: prefixEnd(source.prefix)!, limit: BATCH_ROWS, bypassesCache: true };
       const rows = await ownRows(source.view).scan(range);
       await this.#decode(source, rows, use);
@@ -52,7 +57,7 @@ export class GroupRows {
 
   /** Passes the rows with these keys to `use`. Resolves to the keys that have no row. */
   get(source: GroupSource, keys: readonly Uint8Array[], use: (row: GroupRow) => void): Promise<Uint8Array[]> {
-    return this.#batches.take(async () => {
+    return this.#inBatch(source, async () => {
       const values = await source.view.getMany(keys);
       const rows = values.flatMap((value, i) => (value === undefined ? [] : [{ key: keys[i]!, value }]));
       await this.#decode(source, rows, use);
@@ -60,14 +65,20 @@ export class GroupRows {
     });
   }
 
+  #inBatch<T>({ slice: { principal } }: GroupSource, work: () => Promise<T>): Promise<T> {
+    const share = this.#shares.get(principal) ?? new Semaphore(SHARE_MAX);
+    this.#shares.set(principal, share);
+    return share.take(() => this.#batches.take(work));
+  }
+
   async #decode(
-    { index, prefix }: GroupSource,
+    { index, prefix, slice }: GroupSource,
     rows: readonly Row[],
     use: (row: GroupRow) => void,
   ): Promise<void> {
     for (const { key, value } of rows) {
-      while (this.#slice.isUsedUp) await this.#slice.nextTurn();
-      this.#slice.measure(() => {
+      while (slice.isUsedUp) await slice.nextTurn();
+      slice.measure(() => {
         const { item, floats } = decodeVectorRow(index, jsonOfRow(this.#tables, key, value));
         use({ item, floats, key: key.subarray(prefix.length), rowBytes: expandedLengthOf(value) });
       });

@@ -5,7 +5,6 @@
 import { bytesToMapKey } from "../../core/bytes.js";
 import { reached } from "../../core/reached.js";
 import type { PartitionRange } from "../../replication/machine.js";
-import type { TimeSlice } from "../../replication/time-slice.js";
 import { isForeign } from "../replica/own-rows.js";
 import { filtersOf, type VectorIndex } from "../tables/derived-data.js";
 import { CodeTable, type CodeTableOptions, type Entry } from "./code-table.js";
@@ -20,7 +19,6 @@ const CHANGE_BYTES = 64;
 /** What the groups of a node share. */
 export interface GroupContext extends Pick<CodeTableOptions, "memory" | "hashOf"> {
   readonly rows: GroupRows;
-  readonly slice: TimeSlice;
   /** Counts the group's current size, and makes room for `moreBytes`. If there is none, drops the group and returns false. */
   reserve(group: Group, moreBytes: number): boolean;
 }
@@ -118,7 +116,8 @@ export class Group {
   }
 
   async #advance(source: GroupSource): Promise<number> {
-    const { rows, slice } = this.#context;
+    const { rows } = this.#context;
+    const { slice } = source;
     const filters = filtersOf(this.index);
     const entries: Entry[] = [];
     const add = ({ key, floats, item, rowBytes }: GroupRow): void =>

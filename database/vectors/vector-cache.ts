@@ -7,7 +7,6 @@ import type { RandomBytes } from "../../core/random.js";
 import { reached } from "../../core/reached.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { Effect } from "../../replication/machine.js";
-import { TimeSlice, TimeSlices } from "../../replication/time-slice.js";
 import { groupOfVectorKey } from "../records/derived-key.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import { CodeMemory, PAGE_BYTES } from "./code-memory.js";
@@ -38,10 +37,6 @@ export interface VectorCacheOptions {
 export class VectorCache {
   /** Counts since the node started. */
   readonly counters = { loads: 0, rowScans: 0, exactSearches: 0 };
-  /** All scans and loads share this slice, so that other reads do not wait for them (V9). */
-  readonly slice: TimeSlice;
-  /** The coordinator's slices, by principal. */
-  readonly scoring: TimeSlices;
   readonly rows: GroupRows;
   /** The groups that the loader must look at: those that are new, or were written to since its last look. */
   readonly due = new Set<Group>();
@@ -63,9 +58,7 @@ export class VectorCache {
     this.#options = options;
     // One page holds the query.
     this.#limitBytes = options.budgetBytes - PAGE_BYTES;
-    this.slice = new TimeSlice(options.clock);
-    this.scoring = new TimeSlices(options.clock);
-    this.rows = new GroupRows(options.tables, this.slice);
+    this.rows = new GroupRows(options.tables);
   }
 
   groups(): Group[] {
@@ -197,11 +190,9 @@ export class VectorCache {
       onUnusable(error);
       return undefined;
     }
-    const { rows, slice } = this;
     return {
       memory,
-      rows,
-      slice,
+      rows: this.rows,
       hashOf: shortHasher(randomBytes),
       reserve: (group, bytes) => this.#reserve(group, bytes),
     };

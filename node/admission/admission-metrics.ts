@@ -8,11 +8,6 @@ export function registerAdmissionMetrics(registry: Registry, admission: Admissio
   const gauge = metricsOf(registry, "gauge");
   const counter = metricsOf(registry, "counter");
   gauge("covey_admission_waiting", "Requests that are waiting to start.", () => stats.waiting);
-  gauge(
-    "covey_admission_cost_bound",
-    "Current limit on the work that one user or role has in flight. It falls below admissionCostMax under load.",
-    () => Math.round(admission.bound),
-  );
   counter("covey_admission_waited_total", "Requests that started after a wait.", () => stats.waited);
   counter(
     "covey_admission_waited_seconds_total",

@@ -3,7 +3,7 @@
  * queue, and the queues take turns, so a busy table delays the principal's other tables by one request at most.
  */
 import type { Clock } from "../../core/clock.js";
-import type { CoveyError } from "../../core/errors.js";
+import type { TimeSlice } from "../../core/scheduler.js";
 import { Overloaded, Refusals } from "./refusals.js";
 
 /** A request is throttled on arrival if it would wait longer than this, at the rate at which its queue has been moving. */
@@ -22,6 +22,9 @@ const PARSED_BYTES_MAX = 8 * 1024 * 1024;
 const STALL_MS = 250;
 /** Finished requests are subtracted once they add up to this cost, or as soon as others wait. */
 const FINISHED_COST_MAX = 8;
+/** The bound on the cost in flight while the principal yields to a lighter one, who would wait behind its backlog. */
+const YIELDING_COST_MAX = 32;
+const TICK_MS = 25;
 
 export interface Waiter {
   /** The request's first table, or "" if it has none. */
@@ -32,19 +35,16 @@ export interface Waiter {
   readonly startByMs: number;
   /** Returns true if the client has disconnected or canceled the request. */
   readonly isClientGone: () => boolean;
+  readonly slice: TimeSlice;
+  /** Must call `take`. */
+  readonly start: (nowMs: number) => void;
+  readonly refuse: (error: Overloaded) => void;
 }
 
 /** The part of a queue that one request occupies. */
 export interface Slot {
   readonly cost: number;
   readonly generation: number;
-  readonly startedMs: number;
-}
-
-/** The cost that a queue may have in flight now, and at most. */
-interface Limit {
-  readonly bound: number;
-  readonly costMax: number;
 }
 
 /** Totals over all queues of a node. */
@@ -62,9 +62,6 @@ export interface QueueStats {
 interface Waiting {
   readonly waiter: Waiter;
   readonly sinceMs: number;
-  readonly cost: () => number;
-  readonly resolve: (slot: Slot) => void;
-  readonly reject: (error: CoveyError) => void;
 }
 
 interface Queue {
@@ -79,7 +76,7 @@ interface Queue {
 
 export class FairQueue {
   readonly #clock: Clock;
-  readonly #limit: Limit;
+  readonly #costMax: number;
   readonly #stats: QueueStats;
   /** By table. The first has the next turn. Invariant: no queue is empty. */
   readonly #queues = new Map<string, Queue>();
@@ -90,53 +87,41 @@ export class FairQueue {
   #cost = 0;
   #finishedCost = 0;
   #isSettling = false;
+  #isTicking = false;
+  #awaitsTime = false;
   /** Increases after a stall. Slots of earlier generations no longer count. */
   #generation = 0;
   #progressMs = 0;
   #lastCost = 0;
 
-  constructor(clock: Clock, limit: Limit, stats: QueueStats) {
+  constructor(clock: Clock, costMax: number, stats: QueueStats) {
     this.#clock = clock;
-    this.#limit = limit;
+    this.#costMax = costMax;
     this.#stats = stats;
   }
 
-  get cost(): number {
-    return this.#cost;
-  }
-
-  /** While true, `tick` must be called regularly. */
-  get hasWaiters(): boolean {
-    return this.#waiting > 0 || this.#refusals.areDelayed;
-  }
-
   get isIdle(): boolean {
-    return !this.hasWaiters && this.#cost === this.#finishedCost;
+    return !this.#isTicking && this.#cost === this.#finishedCost;
   }
 
   /** While there is any room, a request of any cost may start. */
-  get hasRoom(): boolean {
-    return this.#waiting === 0 && this.#cost < this.#limit.bound;
+  hasRoomFor(slice: TimeSlice): boolean {
+    return this.#waiting === 0 && this.#cost < this.#boundOf(slice) && slice.canBegin;
   }
 
   take(cost: number, nowMs: number): Slot {
     this.#cost += cost;
     this.#lastCost = cost;
     this.#progressMs = nowMs;
-    return { cost, generation: this.#generation, startedMs: nowMs };
+    return { cost, generation: this.#generation };
   }
 
   /**
-   * Frees a slot after `restMs`, but not before the end of the turn. Otherwise requests that are served from memory would never count,
-   * and any number of them could fill one turn.
+   * Frees a slot, but not before the end of the turn. Otherwise requests that are served from memory would never count, and
+   * their responses could fill one turn.
    */
-  release(slot: Slot, restMs = 0): void {
+  release(slot: Slot): void {
     if (slot.generation !== this.#generation) return;
-    if (restMs >= 1) {
-      this.#progressMs = this.#clock.monotonicMs() + restMs;
-      this.#clock.after(restMs, () => this.release(slot));
-      return;
-    }
     this.#finishedCost += slot.cost;
     if (this.#waiting > 0 || this.#finishedCost >= FINISHED_COST_MAX) this.#settleSoon();
   }
@@ -150,25 +135,42 @@ export class FairQueue {
       this.#progressMs = Math.max(this.#progressMs, this.#clock.monotonicMs());
   }
 
-  /** Queues a request. `cost` is called when it starts. Rejects with ThrottlingException. */
-  wait(waiter: Waiter, cost: () => number): Promise<Slot> {
+  /** Queues a request, or refuses it. */
+  wait(waiter: Waiter): void {
     const nowMs = this.#clock.monotonicMs();
     const { table } = waiter;
     const queue = this.#queues.get(table) ?? { table, requests: [], sinceMs: nowMs, started: 0 };
     if (this.#isFull(queue, nowMs)) {
       this.#stats.throttled++;
-      return this.#refusals.add(errorOf(queue), nowMs);
+      const { refuse } = waiter;
+      this.#refusals.add(() => refuse(errorOf(queue)), nowMs);
+    } else {
+      this.#queues.set(table, queue);
+      this.#count(waiter, 1);
+      queue.requests.push({ waiter, sinceMs: nowMs });
+      if (this.#finishedCost > 0) this.#settleSoon();
+      else if (!waiter.slice.canBegin) this.#startWithTime(waiter.slice);
     }
-    this.#queues.set(table, queue);
-    this.#count(waiter, 1);
-    if (this.#finishedCost > 0) this.#settleSoon();
-    return new Promise((resolve, reject) => {
-      queue.requests.push({ waiter, sinceMs: nowMs, cost, resolve, reject });
+    this.#tickLater();
+  }
+
+  #boundOf({ isYielding }: TimeSlice): number {
+    return isYielding ? Math.min(YIELDING_COST_MAX, this.#costMax) : this.#costMax;
+  }
+
+  /** The timer runs only while something waits, so that an idle node does not wake up for it. */
+  #tickLater(): void {
+    if (this.#isTicking || (this.#waiting === 0 && !this.#refusals.areDelayed)) return;
+    this.#isTicking = true;
+    this.#clock.after(TICK_MS, () => {
+      this.#isTicking = false;
+      this.#tick(this.#clock.monotonicMs());
+      this.#tickLater();
     });
   }
 
-  /** Notices stalls, expired requests and a larger bound. */
-  tick(nowMs: number): void {
+  /** Notices stalls and expired requests. */
+  #tick(nowMs: number): void {
     this.#refusals.send(nowMs);
     if (this.#waiting === 0) return;
     if (this.#finishedCost === 0 && nowMs - this.#progressMs > STALL_MS + 2 * this.#lastCost) {
@@ -209,20 +211,32 @@ export class FairQueue {
   #startWaiting(nowMs: number): void {
     // A queue that is put back goes to the end of the map, where this loop reaches it again.
     for (const [table, queue] of this.#queues) {
-      if (this.#cost >= this.#limit.bound) return;
+      const { slice } = queue.requests[0]!.waiter;
+      const bound = this.#boundOf(slice);
+      if (this.#cost >= bound) return;
+      if (!slice.canBegin) return this.#startWithTime(slice);
       this.#queues.delete(table);
       const request = this.#next(queue, nowMs);
       if (request === undefined) continue;
       queue.requests.shift();
       queue.started++;
       // While the bound is small, others need the time more than the client needs its refusals.
-      this.#refusals.allow(this.#limit.bound / this.#limit.costMax);
+      this.#refusals.allow(bound / this.#costMax);
       if (queue.requests.length > 0) this.#queues.set(table, queue);
       this.#count(request.waiter, -1);
       this.#stats.waited++;
       this.#stats.waitedMs += nowMs - request.sinceMs;
-      request.resolve(this.take(request.cost(), nowMs));
+      request.waiter.start(nowMs);
     }
+  }
+
+  #startWithTime(slice: TimeSlice): void {
+    if (this.#awaitsTime) return;
+    this.#awaitsTime = true;
+    slice.whenCanBegin(() => {
+      this.#awaitsTime = false;
+      this.#startWaiting(this.#clock.monotonicMs());
+    });
   }
 
   /** Returns the first request that is still worth starting, and rejects those before it. */
@@ -233,12 +247,12 @@ export class FairQueue {
   }
 
   /** Rejects a request that is no longer worth starting, and returns true. The caller removes it from `queue`. */
-  #dropIfUseless({ waiter, reject }: Waiting, queue: Queue, nowMs: number): boolean {
+  #dropIfUseless({ waiter }: Waiting, queue: Queue, nowMs: number): boolean {
     const isGone = waiter.isClientGone();
     if (!isGone && nowMs <= waiter.startByMs) return false;
     this.#count(waiter, -1);
     this.#stats[isGone ? "abandoned" : "throttled"]++;
-    reject(errorOf(queue));
+    waiter.refuse(errorOf(queue));
     return true;
   }
 

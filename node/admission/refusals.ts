@@ -37,12 +37,10 @@ export class Refusals {
     return this.#delayed.length > 0;
   }
 
-  /** Returns a promise that rejects with `error` as soon as the rate allows. */
-  add(error: CoveyError, nowMs: number): Promise<never> {
-    return new Promise((_, reject) => {
-      this.#delayed.push({ dueMs: nowMs + DELAY_MS_MAX, refuse: () => reject(error) });
-      this.send(nowMs);
-    });
+  /** Calls `refuse` as soon as the rate allows. */
+  add(refuse: () => void, nowMs: number): void {
+    this.#delayed.push({ dueMs: nowMs + DELAY_MS_MAX, refuse });
+    this.send(nowMs);
   }
 
   /** Allows `count` more refusals, which may be a fraction. */

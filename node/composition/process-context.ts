@@ -3,6 +3,7 @@ import { Identities } from "../../access/identities/identities.js";
 import type { Clock } from "../../core/clock.js";
 import type { Random } from "../../core/random.js";
 import { SystemClock, systemRandom } from "../../core/system.js";
+import { Scheduler } from "../../core/scheduler.js";
 import type { DataDirectory } from "../../storage/directory/data-directory.js";
 import type { NodeConfig } from "../config/settings.js";
 import type { Logger } from "../logging.js";
@@ -15,6 +16,7 @@ export interface ProcessContext {
   readonly config: NodeConfig;
   readonly directory: DataDirectory;
   readonly clock: Clock;
+  readonly scheduler: Scheduler;
   readonly random: Random;
   readonly logger: Logger;
   /** The process's limit on open files; absent if it has none. */
@@ -49,6 +51,7 @@ export async function createContext(
     directory,
     openFilesMax: limit === Infinity ? undefined : limit,
     clock,
+    scheduler: new Scheduler(clock),
     random: systemRandom(),
     logger,
     tracer: RequestTracer.create(config.name, logger, clock),

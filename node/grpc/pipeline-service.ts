@@ -10,9 +10,9 @@
 import type { ServerDuplexStream } from "@grpc/grpc-js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, throttled } from "../../core/errors.js";
+import type { Scheduler, TimeSlice } from "../../core/scheduler.js";
 import type { covey } from "../../proto/generated/covey.js";
 import { FRAME_CALLS_MAX } from "../../proto/services.js";
-import { TimeSlices, type TimeSlice } from "../../replication/time-slice.js";
 import { errorOfAttempt, type RequestAttempt } from "../attempt.js";
 import { parseInput } from "../http/input.js";
 import { holdResponse } from "../memory/held-response.js";
@@ -35,6 +35,7 @@ export interface PipelineOptions {
   readonly runner: CallRunner;
   readonly cluster: Pick<ClusterView, "nodeId" | "epoch" | "partitionCount" | "foundingCount" | "leaderOf">;
   readonly clock: Clock;
+  readonly scheduler: Scheduler;
   /** The memory account that calls and replies are charged to. */
   readonly memory: MemoryAccount;
   /** Maximum number of calls in flight on one stream. Further calls are refused with ThrottlingException. */
@@ -52,18 +53,15 @@ const CALL_BYTES = 200;
 export class PipelineHandler {
   readonly #options: PipelineOptions;
   readonly #streams = new Set<PipelineStream>();
-  /** All streams of a user or role share one slice. */
-  readonly #slices: TimeSlices;
   #draining = false;
 
   constructor(options: PipelineOptions) {
     this.#options = options;
-    this.#slices = new TimeSlices(options.clock);
   }
 
   /** Handles a new stream. An arrow function, so that it can be passed to grpc-js. */
   readonly handle = (stream: Stream): void => {
-    const slice = this.#slices.of(ownerOf(authOf(stream)));
+    const slice = this.#options.scheduler.sliceOf(ownerOf(authOf(stream)));
     const pipeline = new PipelineStream(stream, this.#options, slice, () => this.#streams.delete(pipeline));
     this.#streams.add(pipeline);
     if (this.#draining) pipeline.drain();
@@ -152,8 +150,8 @@ class PipelineStream {
   /** Starts calls until the time slice is used up, and returns the rest (W12). */
   #startSlice(calls: readonly Call[], arrivedMs?: number): readonly Call[] {
     for (const [i, call] of calls.entries()) {
-      if (this.#slice.isUsedUp) return calls.slice(i);
-      if (!this.#slice.measure(() => this.#inBudget(() => this.#onCall(call, arrivedMs)))) break;
+      if (!this.#slice.canBegin) return calls.slice(i);
+      if (!this.#slice.begin(() => this.#inBudget(() => this.#onCall(call, arrivedMs)))) break;
     }
     return [];
   }
@@ -170,7 +168,7 @@ class PipelineStream {
     this.#isWaiting = true;
     messages.add(frameBytes);
     for (let rest = calls; rest.length > 0;) {
-      await this.#slice.nextTurn();
+      await new Promise<void>((resolve) => this.#slice.whenCanBegin(resolve));
       rest = this.#closed ? [] : this.#startSlice(rest, arrivedMs);
     }
     messages.release(frameBytes);

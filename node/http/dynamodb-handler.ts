@@ -15,6 +15,7 @@ import type { Clock } from "../../core/clock.js";
 import type { UnauthenticatedConnections } from "../../core/connections/unauthenticated-connections.js";
 import { CoveyError } from "../../core/errors.js";
 import type { TracePart } from "../../core/request-trace.js";
+import type { Scheduler, TimeSlice } from "../../core/scheduler.js";
 import { ALL_REGIONS_PATH, type Database } from "../../database/database.js";
 import type { Admission } from "../admission/admission.js";
 import type { Logger } from "../logging.js";
@@ -50,6 +51,7 @@ import { DYNAMODB, Targets, unknownTargetMessage, type Target } from "./targets.
 export interface HandlerOptions {
   readonly database: Pick<Database, "operations" | "execute">;
   readonly admission: Admission;
+  readonly scheduler: Scheduler;
   readonly clock: Clock;
   /**
    * Returns the earliest monotonic time at which the current request could have arrived (see
@@ -132,12 +134,15 @@ export class DynamoDbHandler {
   readonly #requestIds = new RequestIds();
   readonly #date: ResponseDate;
   readonly #runner: OperationRunner;
+  /** Reads and hashes large bodies. Until then their principal is not known, and one that they name may be forged. */
+  readonly #uploads: TimeSlice;
   #draining = false;
 
   constructor(options: HandlerOptions) {
     if (options.authentication === "verify" && !options.gate) throw new TypeError("verify needs a gate");
     this.#options = options;
     this.#attempts = new SdkAttempts(options.refusedAttempts);
+    this.#uploads = options.scheduler.ownSlice("uploads");
     this.#date = new ResponseDate(options.clock);
     this.#targets = new Targets(options.database.operations, options.metrics);
     this.#runner = new OperationRunner("HTTP", { ...options.limits, ...options });
@@ -182,7 +187,7 @@ export class DynamoDbHandler {
   }
 
   #postFrom(request: IncomingMessage, headers: RequestHeaders, port?: OtherPort): Promise<Reply | undefined> {
-    const { limits, clock } = this.#options;
+    const { limits } = this.#options;
     const { unauthenticated } = port ?? this.#options;
     return this.post({
       headers,
@@ -190,7 +195,11 @@ export class DynamoDbHandler {
       url: request.url ?? "/",
       connection: request.socket,
       readBody: (memory) =>
-        readBody(request, headers.contentLength, limits.requestBytesMax, { memory, unauthenticated, clock }),
+        readBody(request, headers.contentLength, limits.requestBytesMax, {
+          memory,
+          unauthenticated,
+          slice: this.#uploads,
+        }),
     });
   }
 
@@ -215,7 +224,7 @@ export class DynamoDbHandler {
       trace: this.#options.tracer?.begin(target?.operation ?? "unknown", requestId, headers.traceparent),
     };
     const recorder = target?.recorder ?? this.#targets.unknown;
-    const { memory, gate, clock } = this.#options;
+    const { memory, gate } = this.#options;
     const { unauthenticated } = post.port ?? this.#options;
     // Until the signature is verified, charge the body to the principal that authenticated the connection (W10).
     const requests = gate ? memory.requests.of(unauthenticated.ownerOf(post.connection)) : memory.requests;
@@ -237,7 +246,7 @@ export class DynamoDbHandler {
       bytesTaken = body.length;
       exchange.arrivedMs = this.#options.arrivedMs();
       const signed =
-        claim !== undefined && body.length > SLICE_BYTES ? await hashInSlices(body, clock) : body;
+        claim !== undefined && body.length > SLICE_BYTES ? await hashInSlices(body, this.#uploads) : body;
       exchange.auth = head && gate.admit(head, claim, signed);
       owner = ownerOf(exchange.auth);
       unauthenticated.trust(post.connection, owner);

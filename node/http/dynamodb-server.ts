@@ -36,7 +36,7 @@ export interface DynamoDbServer {
 }
 
 export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbServer {
-  const { clock, limits, metrics } = options;
+  const { clock, scheduler, limits, metrics } = options;
   // Limit the memory of unverified bodies, because a signature can be verified only once the body is complete (W6).
   const unauthenticated = new UnauthenticatedConnections(limits.httpConnectionsMax, (heldBytes) =>
     options.authentication === "verify" ? unverifiedBytesMax(options.memory.requests, heldBytes) : Infinity,
@@ -54,7 +54,11 @@ export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbSe
   );
   rejectUnreadableRequests(server);
   let handedOver = 0;
-  const fastPath = FastPath.before(server, { handler, unauthenticated, clock, limits }, () => handedOver++);
+  const fastPath = FastPath.before(
+    server,
+    { handler, unauthenticated, clock, scheduler, limits },
+    () => handedOver++,
+  );
   const acceptor = options.tls && new TlsAcceptor(server, options.tls, "http/1.1", unauthenticated);
   unauthenticated.watch(server);
   registerMetrics(metrics, server, handler, () => handedOver);

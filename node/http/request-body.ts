@@ -4,7 +4,7 @@
  */
 import type { IncomingMessage } from "node:http";
 import { concatInSlices } from "../../core/byte-slices.js";
-import type { Clock } from "../../core/clock.js";
+import type { TimeSlice } from "../../core/scheduler.js";
 import type { UnauthenticatedConnections } from "../../core/connections/unauthenticated-connections.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 
@@ -20,6 +20,10 @@ const PIECES_JOINED = 256;
  */
 const PIECES_FREE = 8_192;
 const BYTES_PER_PIECE = 64;
+/** About how fast Node.js reads and decrypts. It reads megabytes from each connection in one turn, unless that is paused. */
+const BYTES_PER_MS = 512 * 1024;
+/** Reading pauses only after this many bytes of a body, so that small ones never wait for uploads. */
+const UNPAUSED_BYTES = 64 * 1024;
 
 /** The request exceeds the size limit. Results in HTTP status 413. */
 export class RequestTooLarge extends Error {
@@ -52,11 +56,11 @@ export function readBody(
   {
     memory,
     unauthenticated,
-    clock,
+    slice,
   }: {
     readonly memory: MemoryShare;
     readonly unauthenticated: UnauthenticatedConnections;
-    readonly clock: Clock;
+    readonly slice: TimeSlice;
   },
 ): Promise<Buffer> {
   // The client may have disconnected while the request waited for the gate.
@@ -87,6 +91,13 @@ export function readBody(
     request.on("data", (chunk: Buffer) => {
       bytesSeen += chunk.length;
       if (++piecesSeen > PIECES_FREE + bytesSeen / BYTES_PER_PIECE) return void request.destroy();
+      if (bytesSeen > UNPAUSED_BYTES) {
+        slice.spend(chunk.length / BYTES_PER_MS);
+        if (slice.isUsedUp && !request.isPaused()) {
+          request.pause();
+          void slice.run(() => request.resume());
+        }
+      }
       if (refusal) {
         if (bytesSeen > bytesMax * DISCARDED_FACTOR) request.destroy();
         return;
@@ -111,7 +122,7 @@ export function readBody(
       complete = true;
       unauthenticated.hold(socket, -bytesTaken);
       if (refusal) reject(refusal);
-      else resolve(chunks.length === 1 ? chunks[0]! : concatInSlices(chunks, clock));
+      else resolve(chunks.length === 1 ? chunks[0]! : concatInSlices(chunks, slice));
     });
     request.on("close", () => {
       if (complete) return;

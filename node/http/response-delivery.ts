@@ -4,12 +4,14 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Clock } from "../../core/clock.js";
+import type { Scheduler } from "../../core/scheduler.js";
 import type { MemoryAccount } from "../memory/memory-account.js";
 import type { HttpLimits } from "./limits.js";
 import { sendResponse, type Reply } from "./response.js";
 
 export interface DeliveryOptions {
   readonly clock: Clock;
+  readonly scheduler: Scheduler;
   readonly limits: Pick<HttpLimits, "httpSendTimeoutMs">;
   readonly memory: MemoryAccount;
 }
@@ -18,9 +20,9 @@ export function deliverResponse(
   { socket }: IncomingMessage,
   response: ServerResponse,
   reply: Reply,
-  { clock, limits, memory }: DeliveryOptions,
+  { clock, scheduler, limits, memory }: DeliveryOptions,
 ): void {
-  sendResponse(response, reply, clock);
+  sendResponse(response, reply, scheduler);
   const { heldBytes, owner } = reply;
   if (socket.destroyed || response.writableFinished) return memory.responses.of(owner).release(heldBytes);
   const cancel = clock.after(limits.httpSendTimeoutMs, () => socket.destroy());

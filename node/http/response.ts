@@ -10,7 +10,7 @@ import type { Writable } from "node:stream";
 import { crc32 } from "node:zlib";
 import { forEachSlice, SLICE_BYTES } from "../../core/byte-slices.js";
 import { asBuffer } from "../../core/bytes.js";
-import type { Clock } from "../../core/clock.js";
+import type { Scheduler, TimeSlice } from "../../core/scheduler.js";
 
 /** Bodies up to this length are joined to the head in one string. Longer ones are cheaper to write separately. */
 const JOINED_BYTES_MAX = 16 * 1024;
@@ -45,10 +45,12 @@ export function closesConnection({ headers }: HttpResponse): boolean {
 }
 
 /** Sends a response through `node:http`. */
-export function sendResponse(response: ServerResponse, reply: Reply, clock: Clock): void {
+export function sendResponse(response: ServerResponse, reply: Reply, scheduler: Scheduler): void {
   const { body } = reply.response;
   if (body.length > SLICE_BYTES) {
-    const writing = writeInSlices(response, body, clock, (crc) => sendHead(response, reply, crc));
+    const writing = writeInSlices(response, body, scheduler.sliceOf(reply.owner), (crc) =>
+      sendHead(response, reply, crc),
+    );
     return void writing.then(() => response.end());
   }
   sendHead(response, reply, crc32(body));
@@ -86,11 +88,11 @@ export function writeResponse(
   socket: Socket,
   reply: Reply,
   keepAliveMs: number,
-  clock: Clock,
+  scheduler: Scheduler,
 ): boolean | Promise<void> {
   const { body } = reply.response;
   if (body.length > SLICE_BYTES)
-    return writeInSlices(socket, body, clock, (crc) => {
+    return writeInSlices(socket, body, scheduler.sliceOf(reply.owner), (crc) => {
       if (socket.writable) socket.write(headOf(reply, crc, keepAliveMs), "latin1");
     });
   const head = headOf(reply, crc32(body), keepAliveMs);
@@ -121,15 +123,15 @@ function headOf({ requestId, date, response }: Reply, crc: number, keepAliveMs: 
 async function writeInSlices(
   target: Writable,
   body: Uint8Array,
-  clock: Clock,
+  slice: TimeSlice,
   writeHead: (crc: number) => void,
 ): Promise<void> {
   let crc = 0;
-  await forEachSlice([body], clock, (slice) => void (crc = crc32(slice, crc)));
+  await forEachSlice([body], slice, (bytes) => void (crc = crc32(bytes, crc)));
   writeHead(crc);
-  await forEachSlice([body], clock, (slice) =>
+  await forEachSlice([body], slice, (bytes) =>
     target.writable && !target.destroyed
-      ? new Promise((resolve) => target.write(slice, () => resolve()))
+      ? new Promise((resolve) => target.write(bytes, () => resolve()))
       : undefined,
   );
 }

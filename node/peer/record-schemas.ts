@@ -161,6 +161,7 @@ export const RECORDS: {
     afterIndex: io.unsigned(11, message.afterIndex),
     trace: io.id(12, message.trace ?? "") || undefined,
     depth: depthOf(io.unsigned32(13, message.depth ?? ANY_DEPTH)),
+    principal: io.text(14, message.principal ?? "") || undefined,
   })),
   forwardReply: record(7, (io, message) => ({
     kind: "forwardReply",
@@ -171,6 +172,7 @@ export const RECORDS: {
     leader: io.id(5, message.leader),
     index: io.unsigned(6, message.index),
     isMoved: io.boolean(7, message.isMoved ?? false) || undefined,
+    usedMicroseconds: io.unsigned(8, message.usedMicroseconds),
   })),
   digest: record(8, (io, message) => ({
     kind: "digest",
@@ -320,6 +322,7 @@ export const RECORDS: {
     epoch: io.unsigned(2, message.epoch),
     requestId: io.unsigned(30, message.requestId),
     command: io.bytes(31, message.command),
+    principal: io.text(32, message.principal ?? "") || undefined,
   })),
   quorumReadReply: record(27, (io, message) => ({
     kind: "quorumReadReply",

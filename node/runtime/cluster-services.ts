@@ -350,6 +350,7 @@ export class ClusterServices {
       clock,
       random,
       background: this.background,
+      scheduler: this.#options.scheduler,
       newUuid: platform.newUuid,
       sampleWrites: tuning.sampleWrites,
       jobPollMsMax: tuning.jobPollMsMax,
@@ -459,6 +460,7 @@ export class ClusterServices {
       clock,
       random,
       background: this.background,
+      scheduler: this.#options.scheduler,
       transport,
       settings: { ...replicationSettingsOf(config), ...platform.tuning?.replication },
       // The dependency is circular: the machine needs the catalog, which needs the system group, which needs

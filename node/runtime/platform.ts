@@ -7,6 +7,7 @@ import type { AskStore } from "../../cluster/peer-store-tracker.js";
 import type { Clock } from "../../core/clock.js";
 import type { NodeId } from "../../core/ids.js";
 import type { Random, RandomBytes } from "../../core/random.js";
+import type { Scheduler } from "../../core/scheduler.js";
 import type { ArchiveTuning } from "../../database/backup/archive/archive-context.js";
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
 import type { RegionClient } from "../../database/global/links.js";
@@ -30,6 +31,7 @@ export interface RuntimeContext<T extends PeerNetwork = PeerNetwork> {
   readonly config: NodeConfig;
   readonly directory: NodeIdentity;
   readonly clock: Clock;
+  readonly scheduler: Scheduler;
   readonly random: Random;
   readonly logger: Logger;
   readonly platform: Platform<T>;

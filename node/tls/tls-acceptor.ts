@@ -10,6 +10,7 @@ import {
   connectionKey,
   type UnauthenticatedConnections,
 } from "../../core/connections/unauthenticated-connections.js";
+import type { TimeSlice } from "../../core/scheduler.js";
 import { ANY_NODE_NAME } from "../../access/tls/authority.js";
 import { describeCertificate, type IssuedCertificate } from "../../access/tls/node-certificates.js";
 import type { NodeTls } from "./node-tls.js";
@@ -19,6 +20,8 @@ import type { KeyPair } from "./operator-certificate.js";
 const HANDSHAKE_RECORD = 0x16;
 /** Minimum interval between logged refusals, because anyone can trigger one. */
 const REFUSAL_LOG_MS = 1_000;
+/** About how long a handshake takes. Node.js does that work in later ticks, where it cannot be measured. */
+const HANDSHAKE_MS = 1;
 
 const HINT = 'This port uses TLS: use https://, and trust the certificates that "covey ca" prints';
 /** Error body sent to plaintext clients. SDKs read `__type` and `message`, and admin clients read `error`. */
@@ -41,6 +44,8 @@ export class TlsAcceptor {
   readonly #unauthenticated: UnauthenticatedConnections | undefined;
   readonly #tls: NodeTls;
   readonly #protocol: Protocol;
+  /** Each protocol has its own, so that the links of peers do not wait behind a burst of SDK connections. */
+  readonly #slice: TimeSlice;
   readonly #handOver: (socket: TLSSocket) => void;
   /** Keyed by `connectionKey`, oldest first. */
   readonly #handshakes = new Map<string, Handshake>();
@@ -57,6 +62,7 @@ export class TlsAcceptor {
     this.#unauthenticated = unauthenticated;
     this.#tls = tls;
     this.#protocol = protocol;
+    this.#slice = tls.scheduler.ownSlice(`${protocol} handshakes`);
     const listeners = server.listeners("connection");
     this.#handOver = (socket) => listeners.forEach((listener) => listener.call(server, socket));
     server.removeAllListeners("connection");
@@ -80,12 +86,14 @@ export class TlsAcceptor {
       cancelTimeout();
       if (this.#handshakes.get(key)?.socket === socket) this.#handshakes.delete(key);
     });
-    socket.once("readable", () => this.#begin(socket));
+    socket.once("readable", () => void this.#slice.run(() => this.#begin(socket)));
   }
 
   #begin(socket: Socket): void {
+    if (socket.destroyed) return;
     const bytes = socket.read() as Buffer | null;
     if (bytes?.[0] === HANDSHAKE_RECORD) {
+      this.#slice.spend(HANDSHAKE_MS);
       socket.unshift(bytes);
       this.#currentTerminator().emit("connection", socket);
     } else if (bytes === null) {

@@ -4,6 +4,7 @@ import type { Clock } from "../../core/clock.js";
 import type { BootId, NodeId, PartitionId } from "../../core/ids.js";
 import type { ContinueTrace } from "../../core/request-trace.js";
 import type { Random } from "../../core/random.js";
+import type { Scheduler } from "../../core/scheduler.js";
 import type { Configuration } from "../../ring/configuration.js";
 import type { CachedStore } from "../../storage/cache/cached-store.js";
 import type { AgreedTime } from "../agreed-time.js";
@@ -24,6 +25,7 @@ export interface NodeParts {
   readonly random: Random;
   /** Schedules transfers, catching up and scrubs, together with the node's other background work. */
   readonly background: Background;
+  readonly scheduler: Scheduler;
   readonly transport: Transport;
   readonly settings: ReplicationSettings;
   /** If omitted, nothing is traced. */

@@ -3,7 +3,7 @@
  * then written as one batch with one sync. Messages and replies that depend on the batch are sent only after that
  * (R14).
  */
-import { TIME_SLICE_MS } from "../time-slice.js";
+import { TURN_MS } from "../../core/scheduler.js";
 import type { NodeContext } from "./node-context.js";
 import { Turn, type Wakeable } from "./turn.js";
 
@@ -75,12 +75,12 @@ export class TurnScheduler {
     }
   }
 
-  /** Flushes partitions until the time slice runs out. The rest go first in the next turn. */
+  /** Flushes partitions for as long as a turn may take. The rest go first in the next turn. */
   #flush(turn: Turn): void {
     const { clock } = this.#options;
     const awake = this.#awake;
     this.#awake = new Set();
-    const endMs = clock.monotonicMs() + TIME_SLICE_MS;
+    const endMs = clock.monotonicMs() + TURN_MS;
     let count = 0;
     for (const partition of awake) {
       if (count > 0 && clock.monotonicMs() >= endMs) {

@@ -9,10 +9,10 @@ import { MISS, type RowCache } from "../../storage/cache/row-cache.js";
 import type { Family, Reader, Row } from "../../storage/store.js";
 import { OversizedError, PAYLOAD_BYTES_MAX } from "../message-limits.js";
 import { ApplyPause } from "../scrub/apply-pause.js";
-import type { Settle } from "./request.js";
+import type { LocalRead, Settle } from "./request.js";
 import { FailedAssertion } from "../consensus/assertion.js";
 import { decodeEntry } from "../consensus/entry.js";
-import type { CachedView, Effect, PartitionMachine, PartitionView, ViewRead } from "../machine.js";
+import type { CachedView, Effect, PartitionMachine, PartitionView } from "../machine.js";
 import type { LogEntry } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
 import { APPLIED_KEY, encodeApplied, versionOf, withoutVersion, withVersion } from "../log/records.js";
@@ -106,9 +106,9 @@ export class AppliedState {
   }
 
   /** Serves a read from the applied state. If the state is replaced during the read, the read is redirected. */
-  serve(request: Uint8Array, settle: Settle, readHere?: ViewRead): void {
+  serve({ command, slice, readHere }: LocalRead, settle: Settle): void {
     const generation = this.#generation;
-    const reading = readHere?.(this.view) ?? this.#options.machine.read(request, this.view);
+    const reading = readHere?.(this.view, slice) ?? this.#options.machine.read(command, this.view, slice);
     reading.then(
       (result) => {
         if (result.length > PAYLOAD_BYTES_MAX) {

@@ -21,7 +21,7 @@ import type { QuorumReadPart } from "../consensus/quorum-read.js";
 import { withoutVersion } from "../log/records.js";
 import { isLockKey, Locks } from "../log/locks.js";
 import { Positions } from "./positions.js";
-import { type PendingRequest, type Request, type Settle, isMoved } from "./request.js";
+import { type LocalRead, type PendingRequest, type Request, type Settle, isMoved } from "./request.js";
 import { Replica } from "../consensus/replica.js";
 import type { DiskRequest } from "../consensus/replica-output.js";
 import type { Restored } from "../log/restore.js";
@@ -162,6 +162,7 @@ export class PartitionReplica {
         continueTrace: context.continueTrace,
         wake: () => context.wake(this),
         fail: (error) => this.readFailed(error),
+        stopNode: context.fail,
         onBug: (error) => context.onCommandBug(partition, error),
       },
       this.visibleIndex,
@@ -272,13 +273,14 @@ export class PartitionReplica {
   }
 
   /** Serves a read from the applied state, if that is at the depth that the sender assumed (L9). */
-  #read({ request: { command, readHere, depth }, settle }: PendingRequest): void {
-    if (depth === undefined) return this.#applied.serve(command, settle, readHere);
+  #read({ request, settle }: PendingRequest): void {
+    const { depth } = request;
+    if (depth === undefined) return this.#applied.serve(request, settle);
     if (depth > this.range.depth) return settle({ kind: "elsewhere", hint: undefined });
     // Check afterwards, because the rows may be sealed and swept while they are being read.
     const check: Settle = (result) =>
       settle(isMoved(depth, this.range, this.consensus.configuration) ? { kind: "moved" } : result);
-    this.#applied.serve(command, check, readHere);
+    this.#applied.serve(request, check);
   }
 
   /**
@@ -294,11 +296,11 @@ export class PartitionReplica {
    * Runs this replica's part of a quorum read (R8). `settle` gets undefined if the replica has no vote or cannot
    * complete the read.
    */
-  readPart(command: Uint8Array, settle: (part: QuorumReadPart | undefined) => void): void {
+  readPart(read: LocalRead, settle: (part: QuorumReadPart | undefined) => void): void {
     if (!this.#leadership.mayLead || this.#closed || !this.isAtRecordedDepth) return settle(undefined);
     // Capture both indexes before the read. Its result may also reflect entries applied later.
     const [appliedIndex, { lastIndex }] = [this.visibleIndex, this.consensus];
-    this.#applied.serve(command, (attempt) =>
+    this.#applied.serve(read, (attempt) =>
       settle(
         attempt.kind === "done" && this.isAtRecordedDepth
           ? { appliedIndex, lastIndex, result: attempt.result }
@@ -458,9 +460,9 @@ export class PartitionReplica {
   /** Evaluates the writes that are ready and adds the core's output to the turn. */
   flush(turn: Turn): void {
     if (this.#closed) return;
-    const { clock, transport } = this.#context;
+    const { transport } = this.#context;
     if (this.#reads.isWaitingForBallot && this.consensus.isOpen) this.#reads.ballotOpened();
-    this.#pipeline.evaluate(clock.monotonicMs(), clock.wallMs());
+    this.#pipeline.evaluate();
     if (this.consensus.hasUnsentCommit) this.consensus.sendCommitNotice();
     const output = this.consensus.takeOutput();
     this.#leadership.count(output.lost);

@@ -5,6 +5,7 @@
 import type { RequestTrace } from "../../core/request-trace.js";
 import type { CoveyError } from "../../core/errors.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
+import type { TimeSlice } from "../../core/scheduler.js";
 import type { Configuration } from "../../ring/configuration.js";
 import type { PartitionRange } from "../log/range-record.js";
 import type { ViewRead } from "../machine.js";
@@ -19,9 +20,13 @@ export interface Request extends PartitionRequest {
   /** The client's session, which records a write's log index. Set only on the coordinator. */
   readonly session: Session | undefined;
   readonly trace: RequestTrace | undefined;
+  readonly slice: TimeSlice;
   /** See `ReadOptions`. Set only on the coordinator. */
   readonly readHere?: ViewRead | undefined;
 }
+
+/** What a replica needs to run a read on its applied state. */
+export type LocalRead = Pick<Request, "command" | "slice" | "readHere">;
 
 /**
  * The result of one attempt to serve a request at one replica. Refusals are returned as values, and thrown only at the

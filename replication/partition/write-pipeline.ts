@@ -1,5 +1,5 @@
 /**
- * The leader's write path. It loads the rows that a command reads, evaluates commands in arrival order against the
+ * The leader's write path. It loads the rows that a command reads, evaluates commands one at a time against the
  * applied state plus the entries in flight (R6), proposes an entry, and replies when it is committed. Commands on a hot
  * key are pipelined: each sees the effects of the previous one without waiting for its commit.
  */
@@ -8,7 +8,9 @@ import { bytesToMapKey } from "../../core/bytes.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, throttled, unknownOutcome, groupName } from "../../core/errors.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
+import { RecordKind } from "../../core/record-kind.js";
 import type { ContinueTrace } from "../../core/request-trace.js";
+import type { TimeSlice } from "../../core/scheduler.js";
 import { MISS } from "../../storage/cache/row-cache.js";
 import { FailedAssertion } from "../consensus/assertion.js";
 import { decodeEntry, encodeWriteEntry } from "../consensus/entry.js";
@@ -28,7 +30,6 @@ import { type AttemptResult, type PendingRequest, type Request, type Settle, isM
 import type { Replica } from "../consensus/replica.js";
 import { decodeRange, RANGE_KEY, rangeOf, type PartitionRange } from "../log/range-record.js";
 import type { ReplicationSettings } from "../settings.js";
-import { TIME_SLICE_MS } from "../time-slice.js";
 import type { StrongReads } from "./strong-reads.js";
 
 const LOST = "the leader lost its ballot";
@@ -52,6 +53,21 @@ interface Admitted {
   readonly stamp: LogIndex;
 }
 
+/** The writes that stay in the queue during one pass over it. */
+class Passed {
+  readonly #principals = new Set<string>();
+  readonly #items = new Set<string>();
+
+  add({ write, mapKeys }: Admitted): void {
+    this.#principals.add(write.request.slice.principal);
+    for (const key of mapKeys) if (key.charCodeAt(0) === RecordKind.item) this.#items.add(key);
+  }
+
+  holdsUp({ write, mapKeys }: Admitted): boolean {
+    return this.#principals.has(write.request.slice.principal) || mapKeys.some((key) => this.#items.has(key));
+  }
+}
+
 /** A write that returns `result` once its entry is committed. */
 interface Proposed {
   readonly write: PendingRequest;
@@ -61,7 +77,7 @@ interface Proposed {
 export interface WritePipelineOptions {
   readonly partition: PartitionId;
   readonly consensus: Replica;
-  readonly clock: Pick<Clock, "monotonicMs">;
+  readonly clock: Pick<Clock, "monotonicMs" | "wallMs">;
   readonly machine: PartitionMachine;
   readonly operations: OperationTable;
   readonly settings: Pick<ReplicationSettings, "queueCountMax" | "queueBytesMax">;
@@ -82,7 +98,9 @@ export interface WritePipelineOptions {
   readonly continueTrace?: ContinueTrace | undefined;
   /** Schedules an evaluation at the end of this turn. */
   readonly wake: () => void;
+  /** Called when a read from the store fails. */
   readonly fail: (error: unknown) => void;
+  readonly stopNode: (error: unknown) => void;
   /** Called when the state machine throws on a command or produces an oversized entry or result. */
   readonly onBug: (error: unknown) => void;
 }
@@ -93,8 +111,12 @@ export class WritePipeline {
   readonly #overlay = new Overlay();
   /** Writes waiting for this replica to become leader. */
   readonly #waiting: PendingRequest[] = [];
-  /** In arrival order; evaluated from the head. */
+  /** In arrival order. */
   readonly #admitted: Admitted[] = [];
+  /** The principals for whose time an evaluation waits. */
+  readonly #awaited = new Set<string>();
+  /** The number of unsettled writes of each principal that has any. */
+  readonly #counts = new Map<string, number>();
   /** Writes that refer to something this node does not know yet. They are retried on every tick. */
   readonly #early: PendingRequest[] = [];
   /** Proposed but uncommitted writes, keyed by log index. */
@@ -131,14 +153,22 @@ export class WritePipeline {
     const { queueCountMax, queueBytesMax } = this.#options.settings;
     // A write can commit on the followers' acks alone, but it uses memory here until we have synced it too.
     const bytes = Math.max(this.#bytes, this.#options.writer.unsyncedBytes);
-    if (this.#count >= queueCountMax || bytes >= queueBytesMax)
+    const { principal } = request.slice;
+    const own = this.#counts.get(principal) ?? 0;
+    // There is as much room again for principals that hold little of it, so that no one can lock the others out.
+    const times = own < this.#count / 4 ? 2 : 1;
+    if (this.#count >= times * queueCountMax || bytes >= times * queueBytesMax)
       return settle({ kind: "refused", error: throttled(`writes to ${groupName(this.#options.partition)}`) });
     this.#count++;
+    this.#counts.set(principal, own + 1);
     this.#bytes += request.command.length;
     const write: PendingRequest = {
       request,
       settle: (result) => {
         this.#count--;
+        const left = this.#counts.get(principal)! - 1;
+        if (left > 0) this.#counts.set(principal, left);
+        else this.#counts.delete(principal);
         this.#bytes -= request.command.length;
         settle(result);
       },
@@ -148,22 +178,55 @@ export class WritePipeline {
   }
 
   /**
-   * Evaluates the writes that are ready, in order, for one time slice. Call at the end of a turn, before taking the
-   * replica's output.
+   * Evaluates the writes that are ready, as far as their principals have time. A write passes only those of other principals
+   * to other items (S23). Call at the end of a turn, before taking the replica's output.
    */
-  evaluate(nowMs: number, wallMs: number): void {
+  evaluate(): void {
     if (this.#ready && this.#waiting.length > 0)
       for (const write of this.#waiting.splice(0)) this.#admit(write);
-    let count = 0;
-    while (count < this.#admitted.length && !this.#admitted[count]!.loading) {
-      if (count > 0 && this.#options.clock.monotonicMs() >= nowMs + TIME_SLICE_MS) {
-        this.#options.wake();
-        break;
+    const queue = this.#admitted;
+    if (queue.length === 0) return;
+    const nowMs = this.#options.clock.monotonicMs();
+    const wallMs = this.#options.clock.wallMs();
+    let passed: Passed | undefined;
+    let kept = 0;
+    // Settling a write may add another one, which this loop then reaches.
+    for (const admitted of queue) {
+      if (this.#mayEvaluate(admitted, passed, nowMs)) {
+        const { slice } = admitted.write.request;
+        if (slice.begin(() => this.#evaluateOne(admitted, nowMs, wallMs))) continue;
       }
-      if (!this.#evaluateOne(this.#admitted[count]!, nowMs, wallMs)) break;
-      count++;
+      (passed ??= new Passed()).add(admitted);
+      queue[kept++] = admitted;
     }
-    if (count > 0) this.#admitted.splice(0, count);
+    queue.length = kept;
+  }
+
+  #mayEvaluate(admitted: Admitted, passed: Passed | undefined, nowMs: number): boolean {
+    if (admitted.loading) return false;
+    const { slice, deadlineMs } = admitted.write.request;
+    // It is only settled, which must not wait.
+    if (deadlineMs <= nowMs) return true;
+    if (passed?.holdsUp(admitted) === true) return false;
+    if (slice.canBegin) return true;
+    this.#evaluateLater(slice);
+    return false;
+  }
+
+  /** Evaluates at the moment when the principal has time again. By the end of that turn, its other work may have used it up. */
+  #evaluateLater(slice: TimeSlice): void {
+    if (this.#awaited.has(slice.principal)) return;
+    this.#awaited.add(slice.principal);
+    slice.whenCanBegin(() => {
+      this.#awaited.delete(slice.principal);
+      if (this.#admitted.length === 0) return;
+      try {
+        this.evaluate();
+        this.#options.wake();
+      } catch (error) {
+        this.#options.stopNode(error);
+      }
+    });
   }
 
   /** Settles the write and any retries that are waiting for this entry. */
@@ -268,7 +331,7 @@ export class WritePipeline {
     }, this.#options.fail);
   }
 
-  /** Returns false if the write cannot be evaluated yet and must stay at the head of the queue. */
+  /** Returns false if the write cannot be evaluated yet and must stay in the queue. */
   #evaluateOne(admitted: Admitted, nowMs: number, wallMs: number): boolean {
     const { consensus, operations, reads } = this.#options;
     const { write, command, mapKeys } = admitted;

@@ -80,6 +80,7 @@ export class ClientRequests {
       depth,
       session: options.session,
       trace: options.trace,
+      slice: options.slice ?? this.options.scheduler.own,
     });
   }
 
@@ -108,6 +109,7 @@ export class ClientRequests {
       depth,
       session,
       trace,
+      slice: options.slice ?? this.options.scheduler.own,
       readHere: options.readHere,
     });
   }

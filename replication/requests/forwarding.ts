@@ -9,6 +9,7 @@ import type { Clock } from "../../core/clock.js";
 import { CoveyError, throttled } from "../../core/errors.js";
 import { firstIdOf, type BootId, type NodeId, type PartitionId } from "../../core/ids.js";
 import type { ContinueTrace, TracePart } from "../../core/request-trace.js";
+import { ANONYMOUS, type Scheduler, type TimeSlice } from "../../core/scheduler.js";
 import { MESSAGE_BYTES_MAX } from "../message-limits.js";
 import type { Forward, ForwardReply } from "../messages.js";
 import type { PartitionReplica } from "../partition/partition-replica.js";
@@ -33,6 +34,7 @@ export interface ForwardingOptions {
   readonly self: NodeId;
   readonly boot: BootId;
   readonly clock: Pick<Clock, "monotonicMs">;
+  readonly scheduler: Scheduler;
   readonly arrivals: Pick<Arrivals, "earliestMs">;
   readonly transport: Pick<Transport, "send" | "isLinked" | "waitingBytes">;
   readonly settings: Pick<ReplicationSettings, "forwardsMax">;
@@ -104,12 +106,13 @@ export class Forwarding {
       afterIndex: request.afterIndex,
       depth: request.depth,
       trace: part?.text,
+      principal: principalOf(request.slice),
     });
   }
 
   /** Handles a request that another node forwarded. */
   receive(from: NodeId, forward: Forward): void {
-    const { arrivals, transport, replicaOf, continueTrace } = this.#options;
+    const { arrivals, scheduler, transport, replicaOf, continueTrace } = this.#options;
     const { partition } = forward;
     const arrivedMs = arrivals.earliestMs();
     const request: Request = {
@@ -125,6 +128,7 @@ export class Forwarding {
       depth: forward.depth,
       session: undefined,
       trace: forward.trace ? continueTrace?.(forward.trace) : undefined,
+      slice: scheduler.sliceOf(forward.principal),
     };
     const isCrowded = (): boolean =>
       forward.operation === "read" && transport.waitingBytes(from) > READ_WAITING_BYTES_MAX;
@@ -132,7 +136,10 @@ export class Forwarding {
       const sent: AttemptResult = isCrowded()
         ? { kind: "refused", error: throttled("queued replies on this node") }
         : result;
-      transport.send(from, replyOf(forward, sent, replicaOf(partition)?.consensus.leader));
+      transport.send(
+        from,
+        replyOf(forward, sent, replicaOf(partition)?.consensus.leader, request.slice.usedMs),
+      );
     };
     if (forward.consistency === "strong") replicaOf(partition)?.declined(from);
     this.#tryHere(request, (result) => {
@@ -146,7 +153,9 @@ export class Forwarding {
   /** Handles the reply to a forwarded request. */
   onReply(from: NodeId, reply: ForwardReply): void {
     if (this.#forwarded.find(reply.requestId)?.to !== from) return;
-    this.#ended(this.#forwarded.take(reply.requestId)!, resultOf(reply));
+    const forwarded = this.#forwarded.take(reply.requestId)!;
+    forwarded.request.slice.usedMs += reply.usedMicroseconds / 1_000;
+    this.#ended(forwarded, resultOf(reply));
   }
 
   linkBroke(peer: NodeId): void {
@@ -199,6 +208,11 @@ export class Forwarding {
   }
 }
 
+/** Returns the principal as it is sent to a replica. */
+export function principalOf({ principal }: TimeSlice): string | undefined {
+  return principal === ANONYMOUS ? undefined : principal;
+}
+
 /** Wraps `settle` so that it also ends the attempt's trace span. */
 function withSpanEnd(part: TracePart | undefined, settle: Settle): Settle {
   if (part === undefined) return settle;
@@ -224,12 +238,14 @@ export function replyOf(
   { requestId, partition }: Pick<Forward, "requestId" | "partition">,
   attempt: AttemptResult,
   leader: NodeId = "",
+  usedMs = 0,
 ): ForwardReply {
+  const usedMicroseconds = Math.round(usedMs * 1_000);
   if (attempt.kind === "done") {
     const { result, index = 0 } = attempt;
-    return { kind: "forwardReply", requestId, partition, leader, index, result };
+    return { kind: "forwardReply", requestId, partition, leader, index, result, usedMicroseconds };
   }
-  const reply = { kind: "forwardReply", requestId, partition, leader, index: 0 } as const;
+  const reply = { kind: "forwardReply", requestId, partition, leader, index: 0, usedMicroseconds } as const;
   switch (attempt.kind) {
     case "moved":
       return { ...reply, isMoved: true };

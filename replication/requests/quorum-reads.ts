@@ -10,6 +10,7 @@ import { takeWhere } from "../partition/pending.js";
 import type { Request } from "../partition/request.js";
 import { QuorumRead, type QuorumReadPart } from "../consensus/quorum-read.js";
 import { votersOf, type Configuration } from "../../ring/configuration.js";
+import { principalOf } from "./forwarding.js";
 
 /**
  * Maximum quorum reads in flight per node, since each one queries all voters. Further reads just keep waiting for the
@@ -141,7 +142,7 @@ export class QuorumReads {
   #ask(read: WatchedRead): number {
     if (this.#asked.size >= READS_MAX) return 0;
     const { self, transport } = this.#context;
-    const { partition, command, depth } = read.request;
+    const { partition, command, depth, slice } = read.request;
     const configuration = this.#configurationOf(partition);
     // Voters reply only at the depth of this configuration (L9).
     if (depth !== undefined && depth !== (configuration.depth ?? 0)) return 0;
@@ -151,23 +152,30 @@ export class QuorumReads {
     this.#asked.set(requestId, { read, tally: new QuorumRead(configuration) });
     for (const voter of votersOf(configuration)) {
       if (voter === self) {
-        this.#replicaOf(partition)?.readPart(command, (part) => {
+        this.#replicaOf(partition)?.readPart({ command, slice }, (part) => {
           if (part !== undefined) this.#take(requestId, self, epoch, part);
         });
       } else if (transport.isLinked(voter)) {
-        transport.send(voter, { kind: "quorumRead", partition, epoch, requestId, command });
+        transport.send(voter, {
+          kind: "quorumRead",
+          partition,
+          epoch,
+          requestId,
+          command,
+          principal: principalOf(slice),
+        });
       }
     }
     return requestId;
   }
 
-  #complete(to: NodeId, { partition, epoch, requestId, command }: QuorumReadRequest): void {
+  #complete(to: NodeId, { partition, epoch, requestId, command, principal }: QuorumReadRequest): void {
     const about = { kind: "quorumReadReply", partition, epoch, requestId } as const;
-    const { transport } = this.#context;
+    const { transport, scheduler } = this.#context;
     const replica = this.#replicaOf(partition);
     const isCrowded = (): boolean => transport.waitingBytes(to) > WAITING_BYTES_MAX;
     if (replica === undefined || isCrowded()) return;
-    replica.readPart(command, (part) => {
+    replica.readPart({ command, slice: scheduler.sliceOf(principal) }, (part) => {
       // Check the epoch again, because the configuration may have changed during the read (R31).
       if (part === undefined || this.#configurationOf(partition).epoch !== epoch || isCrowded()) return;
       transport.send(to, { ...about, ...part });

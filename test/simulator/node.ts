@@ -10,6 +10,7 @@ import { CoveyError } from "../../core/errors.js";
 import { nextBetween, type RandomBytes } from "../../core/random.js";
 import type { StartError } from "../../core/start-error.js";
 import { THIS_BUILD, type Build } from "../../core/version.js";
+import { Scheduler } from "../../core/scheduler.js";
 import type { DatabaseWithJobs } from "../../database/create-database.js";
 import type { RegionClient } from "../../database/global/links.js";
 import type { TableCatalog } from "../../database/tables/table-catalog.js";
@@ -366,6 +367,7 @@ export class SimulatedNode extends SimulatedProcess {
     const identity = await this.#openIdentity(clock, randomBytes);
     const secrets = cluster.secret && new ClusterSecrets([cluster.secret], randomBytes);
     const logger = this.#logger(clock);
+    const scheduler = new Scheduler(clock);
     let topology: Topology | undefined;
     const noticeTopology = (): void => {
       if (runtime.topology !== topology && !clock.stopped)
@@ -373,7 +375,7 @@ export class SimulatedNode extends SimulatedProcess {
     };
     const runtime: Parts["runtime"] = new NodeRuntime(
       {
-        ...{ config, clock, random, logger, directory: identity },
+        ...{ config, clock, scheduler, random, logger, directory: identity },
         platform: this.#platform(clock, randomBytes),
         secretLoader: secrets && { secrets, protect: () => undefined, startupNotReadyReason: () => "" },
         identities: secrets && new Identities({ secrets, hasAdministrator: true }),
@@ -397,7 +399,7 @@ export class SimulatedNode extends SimulatedProcess {
     );
     const memory = new MemoryAccount(config.memoryBytesMax);
     const runner = new OperationRunner("HTTP", {
-      ...{ ...config, clock, logger, memory },
+      ...{ ...config, clock, scheduler, logger, memory },
       database: new BoundedReads(runtime.database, memory, clock),
       admission: new Admission({ clock, costMax: config.admissionCostMax }),
     });

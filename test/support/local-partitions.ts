@@ -6,6 +6,7 @@ import { POSITION_NONE, type Position } from "../../core/position.js";
 import { isOutgoing } from "../../core/record-kind.js";
 import { TOKEN_COUNT } from "../../core/token.js";
 import { CoveyError } from "../../core/errors.js";
+import { Scheduler, type TimeSlice } from "../../core/scheduler.js";
 import type { FeedDriver } from "../../database/jobs/feed/feed-driver.js";
 import type { LocalPartition, LocalPartitions as Replicas } from "../../replication/local-partitions.js";
 import { isLockKey, Locks } from "../../replication/log/locks.js";
@@ -178,6 +179,7 @@ export class LocalPartitions implements Partitions, PartitionRouter, Replicas {
   readonly #store: CachedStore;
   readonly #machine: PartitionMachine;
   readonly #clock: Clock;
+  readonly #ownSlice: TimeSlice;
   readonly #last: Promise<unknown>[];
   readonly #results = new Map<string, { command: Uint8Array; result: Uint8Array }>();
   readonly #views: readonly LocalView[];
@@ -195,6 +197,7 @@ export class LocalPartitions implements Partitions, PartitionRouter, Replicas {
     this.#store = store;
     this.#machine = machine;
     this.#clock = clock;
+    this.#ownSlice = new Scheduler(clock).own;
     this.map = map;
     this.#last = Array.from({ length: store.partitionCount }, () => Promise.resolve());
     this.#positions = this.#last.map(() => POSITION_NONE);
@@ -240,11 +243,18 @@ export class LocalPartitions implements Partitions, PartitionRouter, Replicas {
     return await turn;
   }
 
-  async read(partition: number, request: Uint8Array, { readHere }: ReadOptions): Promise<Uint8Array> {
+  async read(
+    partition: number,
+    request: Uint8Array,
+    { readHere, slice = this.#ownSlice }: ReadOptions,
+  ): Promise<Uint8Array> {
     this.map.rangeOf(partition);
     this.intercept?.("read", partition);
     const view = this.#views[partition]!;
-    return checkPayload("result", await (readHere?.(view) ?? this.#machine.read(request, view)));
+    return checkPayload(
+      "result",
+      await (readHere?.(view, slice) ?? this.#machine.read(request, view, slice)),
+    );
   }
 
   cachedView(partition: number, { consistency }: ReadOptions): CachedView | undefined {

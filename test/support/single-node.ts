@@ -21,6 +21,7 @@ import {
 } from "../../database/records/derived-key.js";
 import { CoveyError } from "../../core/errors.js";
 import { SeededRandom } from "../../core/random.js";
+import { Scheduler } from "../../core/scheduler.js";
 import { ChangeRows } from "../../database/replica/change-rows.js";
 import { derivedListOf } from "../../database/replica/derived-list.js";
 import { CACHED_KEYS } from "../../database/records/cached-keys.js";
@@ -146,6 +147,7 @@ export class SingleNode {
       tables: this.tables,
       clock: this.clock,
       background: new Background({ clock: this.clock }),
+      scheduler: new Scheduler(this.clock),
       random: new SeededRandom(1),
       logger: { info: log, warn: log, error: log },
       isFirstReplica: () => true,

@@ -151,7 +151,7 @@ export async function allowedFiles(
       listImportFiles(bucket, prefix, signal),
     );
     for (const file of files)
-      await services.slice.run(() => {
+      await services.sliceOf(context).run(() => {
         context.authorize?.({ ...objectPermission("s3:GetObject", source, file.name, services), refusal });
         // S3 allows names that the job could not open, such as "a//b".
         checkObjectName(file.name);

@@ -122,7 +122,7 @@ export const batchGetItem: Operation<BatchGetItemRequest> = {
     );
     const failures = outcomes.filter((outcome) => "unprocessed" in outcome);
     if (failures.length === outcomes.length) throw failures[0]!.unprocessed;
-    return concatInSlices(buildResponse(request, asked, tables, reads, outcomes), services.clock);
+    return concatInSlices(buildResponse(request, asked, tables, reads, outcomes), services.sliceOf(context));
   },
 };
 

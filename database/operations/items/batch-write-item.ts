@@ -1,10 +1,11 @@
 import { CoveyError, validationError } from "../../../core/errors.js";
 import type { Item } from "../../../core/items/attribute-value.js";
-import { nextTurn, SLICE_BYTES } from "../../../core/byte-slices.js";
+import { SLICE_BYTES } from "../../../core/byte-slices.js";
 import { bytesToMapKey } from "../../../core/bytes.js";
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import { canonicalAttributes, canonicalItem } from "../../../core/items/item-codec.js";
 import { ITEM_BYTES_MAX } from "../../../core/items/item-size.js";
+import type { TimeSlice } from "../../../core/scheduler.js";
 import { refuseIfFrozen } from "../../replica/versions.js";
 import { consumedCapacity, mergeIndexUnits, type ReturnConsumedCapacity } from "../../responses/capacity.js";
 import {
@@ -125,7 +126,7 @@ export const batchWriteItem: Operation<BatchWriteItemRequest> = {
   },
 
   async run(request, context, services) {
-    const writes = await validatedWrites(request, services);
+    const writes = await validatedWrites(request, services.sliceOf(context));
     const { generation } = services.tables;
     const tables = tablesOf(services.tables, request.RequestItems);
     const placed = writes.map((write) => place(write, tables.get(write.tableName)!, context));
@@ -151,18 +152,12 @@ export const batchWriteItem: Operation<BatchWriteItemRequest> = {
 };
 
 /** Large items are validated in several turns of the event loop. */
-async function validatedWrites(request: BatchWriteItemRequest, { clock }: Services): Promise<BatchWrite[]> {
+async function validatedWrites(request: BatchWriteItemRequest, slice: TimeSlice): Promise<BatchWrite[]> {
   const writes: BatchWrite[] = [];
-  let bytesInTurn = 0;
   for (const [tableName, requests] of Object.entries(request.RequestItems)) {
     for (const writeRequest of requests) {
-      if (bytesInTurn > SLICE_BYTES) {
-        await nextTurn(clock);
-        bytesInTurn = 0;
-      }
-      const write = withOlderMessages(() => validated(tableName, writeRequest));
-      writes.push(write);
-      bytesInTurn += write.put?.json.length ?? 0;
+      while (slice.isUsedUp) await slice.nextTurn();
+      writes.push(slice.measure(() => withOlderMessages(() => validated(tableName, writeRequest))));
       if (writes.length > WRITES_MAX) {
         throw tooManyItems("BatchWriteItem");
       }

@@ -16,9 +16,9 @@ export const PROJECTION_PARAMETERS: ExpressionParameters = {
 
 export function readOptions(
   { ConsistentRead: isStrong }: { readonly ConsistentRead?: boolean },
-  { deadlineMs, session, trace }: RequestContext,
+  { deadlineMs, session, trace, slice }: RequestContext,
 ): ReadOptions {
-  return { consistency: isStrong === true ? "strong" : "eventual", deadlineMs, session, trace };
+  return { consistency: isStrong === true ? "strong" : "eventual", deadlineMs, session, trace, slice };
 }
 
 /** Reports to the node's admission how large the items were before any projection (S23). */

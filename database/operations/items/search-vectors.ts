@@ -103,7 +103,7 @@ export const searchVectors: Operation<SearchVectorsRequest> = {
       condition,
       clauses: conditionOnly(clauses, index),
       show: (row) => shownItem(row, index, projection, work),
-      slice: services.vectors.scoring.of(context.tenant),
+      slice: services.sliceOf(context),
       shouldStop: context.shouldStop,
       options: pageReadOptions({}, source, context, services),
       work,

@@ -1,6 +1,7 @@
 import { validationError } from "../../../core/errors.js";
 import { canonicalAttributes, canonicalItem } from "../../../core/items/item-codec.js";
 import { ITEM_BYTES_MAX } from "../../../core/items/item-size.js";
+import type { TimeSlice } from "../../../core/scheduler.js";
 import { unlessStale, type MergedRow } from "../../commands/global-commands.js";
 import { STORED_ITEM_BYTES_MAX } from "../../commands/size-limits.js";
 import type { GlobalTable } from "../../global/global-table.js";
@@ -87,14 +88,15 @@ export const mergeItems: Operation<MergeItemsRequest> = {
   }),
   permissions: replicatePermission,
 
-  async run(request, { deadlineMs }, services) {
+  async run(request, context, services) {
+    const { deadlineMs } = context;
     // The ticket may come from a node with a newer catalog.
     if (addressedReplica(request, services).table.derived.revision < request.Revision)
       await services.tables.refresh();
     const { table, sender } = addressedReplica(request, services);
     if (table.derived.revision !== request.Revision || !takesItems(table, sender.id)) return emptyResponse();
 
-    const pages = await checkedPages(request, table, services);
+    const pages = await checkedPages(request, table, services, services.sliceOf(context));
     const failed = await unlessStale(
       mergeRows(services.regions, { table, sender, rows: pages.flat(), deadlineMs }),
     );
@@ -108,7 +110,8 @@ export const mergeItems: Operation<MergeItemsRequest> = {
 async function checkedPages(
   { Pages }: MergeItemsRequest,
   { derived: _derived, ...table }: GlobalTable,
-  { slice, regions }: Services,
+  { regions }: Services,
+  slice: TimeSlice,
 ): Promise<MergedRow[][]> {
   const pages = Pages.map((): MergedRow[] => []);
   let bytes = 0;

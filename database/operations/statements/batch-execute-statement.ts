@@ -142,7 +142,8 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
     if (outcomes.every(({ error }) => isUnprocessed(error))) throw outcomes[0]!.error!;
     const capacities = mergeCapacities(outcomes.map(({ capacity }) => capacity));
     const responses: Uint8Array[] = [];
-    for (const outcome of outcomes) responses.push(await services.slice.run(() => responseOf(outcome)));
+    for (const outcome of outcomes)
+      responses.push(await services.sliceOf(context).run(() => responseOf(outcome)));
     return splicedResponse([
       ["Responses", jsonList(responses)],
       ["ConsumedCapacity", capacities.length > 0 ? jsonText(capacities) : undefined],
@@ -213,7 +214,10 @@ async function run(
     refuseIfStopped({ shouldStop: context.shouldStop, retry: isRetriedWrite(planned.kind, context) });
     if (planned.kind === "read") return await selectItem(planned.read, context, services);
     const { item, capacity: consumed } = await runWriteStatement(planned.write, capacity, context, services);
-    return { json: item && (await services.slice.run(() => encodeItem(item))), capacity: consumed };
+    return {
+      json: item && (await services.sliceOf(context).run(() => encodeItem(item))),
+      capacity: consumed,
+    };
   });
   if (!(done instanceof CoveyError)) return { table, ...done };
   return planned.kind === "read" ? { error: done } : { table, error: done };

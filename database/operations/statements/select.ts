@@ -19,6 +19,7 @@ import { keyRangesOf, type KeyRanges } from "../../partiql/key-ranges.js";
 import { conjunctsOf } from "../../../core/expressions/joined.js";
 import { joinedByAnd, namedItem } from "../../partiql/named-item.js";
 import type { OrderTerm, ParsedStatement, SelectStatement } from "../../../core/partiql/statement.js";
+import type { TimeSlice } from "../../../core/scheduler.js";
 import { valuesOf, type StatementValues } from "../../partiql/statement-values.js";
 import { schemaOf } from "../../tables/query-range.js";
 import { lastEvaluatedKey } from "../../tables/start-key.js";
@@ -106,7 +107,7 @@ export async function select(
   for (const step of steps) countPage(context, step);
 
   const show = checked.paths?.show;
-  const shown = show === undefined ? items : await shownItems(items, show, services);
+  const shown = show === undefined ? items : await shownItems(items, show, services.sliceOf(context));
   const hasMore = lastKey !== undefined && rowsAfter(rest, lastKey).ranges.length > 0;
   return splicedResponse([
     ["Items", jsonList(shown)],
@@ -239,7 +240,7 @@ async function selectNamedItem(
   const show = paths?.show;
   if (show === undefined || found.json === undefined) return found;
   const { json } = found;
-  return { ...found, json: await services.slice.run(() => encodeItem(show(decodeItem(json)))) };
+  return { ...found, json: await services.sliceOf(context).run(() => encodeItem(show(decodeItem(json)))) };
 }
 
 function pageMembers({ parsed, ConsistentRead, ReturnConsumedCapacity }: SelectRequest): PageMembers {
@@ -352,7 +353,7 @@ function keyedRows({ partitions }: KeyRanges, { reversePartitions, reverse }: Di
 async function shownItems(
   pieces: readonly Uint8Array[],
   show: (item: Item) => Item,
-  { slice }: Services,
+  slice: TimeSlice,
 ): Promise<readonly Uint8Array[]> {
   return await slice.run(() => {
     const items = JSON.parse(Buffer.concat(jsonList(pieces)).toString("utf8")) as readonly Item[];

@@ -47,7 +47,7 @@ export const getRecords: Operation<GetRecordsRequest> = {
     return [streamPermission("dynamodb:GetRecords", arn, services)];
   },
 
-  async run(request, { deadlineMs, session, trace }, services) {
+  async run(request, { deadlineMs, session, trace, slice }, services) {
     const { ShardIterator: text, Limit: limit = LIMIT_MAX } = request;
     if (limit > LIMIT_MAX) {
       throw validationError(
@@ -73,7 +73,7 @@ export const getRecords: Operation<GetRecordsRequest> = {
         bytesMax: BYTES_MAX,
       });
       return decodeStreamPage(
-        await partitions.anyDepth.read(partition, page, { consistency, deadlineMs, session, trace }),
+        await partitions.anyDepth.read(partition, page, { consistency, deadlineMs, session, trace, slice }),
       );
     };
     const page = await read(from, limit, "eventual");

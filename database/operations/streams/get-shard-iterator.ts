@@ -113,7 +113,7 @@ async function startOf(
  */
 async function placeAt(
   asked: { readonly found: FoundStream; readonly shard: Shard; readonly timeMs: number | undefined },
-  { deadlineMs, session, trace }: RequestContext,
+  { deadlineMs, session, trace, slice }: RequestContext,
   { partitions }: Services,
 ): Promise<StreamSeekResult> {
   const { found, shard, timeMs } = asked;
@@ -131,6 +131,7 @@ async function placeAt(
       deadlineMs,
       session,
       trace,
+      slice,
     }),
   );
 }

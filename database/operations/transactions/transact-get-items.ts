@@ -109,8 +109,8 @@ export const transactGetItems: Operation<TransactGetItemsRequest> = {
     const refusal = capacityRefusal(accesses, context, services);
     if (refusal !== undefined) throw refusal;
     for (const access of accesses) services.capacity.pay(access);
-    const { deadlineMs, session, trace } = context;
-    const options = { deadlineMs, session, trace };
+    const { deadlineMs, session, trace, slice } = context;
+    const options = { deadlineMs, session, trace, slice };
     const read = await services.transactions.items.readSnapshot(gets, TRANSACTION_BYTES_MAX, options);
     if ("steady" in read) throw canceled(read.steady.map(([isSteady]) => (isSteady ? NO_REASON : CONFLICT)));
     const items = read.items.map(([item]) => item);

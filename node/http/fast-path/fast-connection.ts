@@ -10,6 +10,7 @@
 import type { Socket } from "node:net";
 import type { Clock } from "../../../core/clock.js";
 import type { UnauthenticatedConnections } from "../../../core/connections/unauthenticated-connections.js";
+import type { Scheduler } from "../../../core/scheduler.js";
 import type { DynamoDbHandler, Post } from "../dynamodb-handler.js";
 import type { HttpLimits } from "../limits.js";
 import type { RequestBatcher } from "./request-batcher.js";
@@ -20,6 +21,7 @@ export interface FastPathOptions {
   readonly handler: DynamoDbHandler;
   readonly unauthenticated: UnauthenticatedConnections;
   readonly clock: Clock;
+  readonly scheduler: Scheduler;
   readonly limits: HttpLimits;
   readonly gather: RequestBatcher;
   /** Hands a paused socket to `node:http`, with the bytes already read pushed back. */
@@ -187,8 +189,8 @@ export class FastConnection {
   };
 
   #send(reply: Reply): void {
-    const { limits, clock } = this.#options;
-    const flushed = writeResponse(this.#socket, reply, limits.httpKeepAliveTimeoutMs, clock);
+    const { limits, clock, scheduler } = this.#options;
+    const flushed = writeResponse(this.#socket, reply, limits.httpKeepAliveTimeoutMs, scheduler);
     this.#heldBytes = reply.heldBytes;
     this.#owner = reply.owner;
     const isLast = closesConnection(reply.response);

@@ -1,12 +1,12 @@
 /** Which write wins, and what follows a merge. */
 import { expect, it, vi } from "vitest";
 import { CoveyError } from "../../../core/errors.js";
+import { Scheduler } from "../../../core/scheduler.js";
 import { decodeCommand } from "../../../database/commands/write-command.js";
 import { decodeQueuePage } from "../../../database/commands/queue-request.js";
 import { compareVersions } from "../../../database/records/version-record.js";
 import { readQueue } from "../../../database/replica/queue-read.js";
 import { nextVersion } from "../../../database/replica/versions.js";
-import { TimeSlice } from "../../../replication/time-slice.js";
 import { globalIndex } from "../../support/tables.js";
 import { Orders, ORDERS } from "./orders.js";
 
@@ -248,7 +248,7 @@ it("leaves the rows of a split's other half out of a page, but moves past them (
     region: 1,
     bytesMax: 10_000,
   } as const;
-  const read = async () => decodeQueuePage(await readQueue(request, view, tables, new TimeSlice(clock)));
+  const read = async () => decodeQueuePage(await readQueue(request, view, tables, new Scheduler(clock).own));
   const whole = await read();
   Object.defineProperty(view, "range", { value: { ...view.range, firstToken: 0, lastToken: 0 } });
   expect(whole.rows).not.toEqual([]);

@@ -7,6 +7,7 @@ import { beforeEach, describe, expect, test, vi } from "vitest";
 import { Background } from "../../../core/background.js";
 import { CoveyError } from "../../../core/errors.js";
 import { SeededRandom } from "../../../core/random.js";
+import { Scheduler } from "../../../core/scheduler.js";
 import { createDatabase } from "../../../database/create-database.js";
 import type { RequestContext } from "../../../database/database.js";
 import { TableCatalog } from "../../../database/tables/table-catalog.js";
@@ -74,6 +75,7 @@ function staleCoordinator(): (
     tables: new TableCatalog(copy, undefined, { secrets, newKey: undefined }),
     clock,
     background: new Background({ clock }),
+    scheduler: new Scheduler(clock),
     random: new SeededRandom(1),
     newUuid: randomUUID,
     logger: NO_LOG,

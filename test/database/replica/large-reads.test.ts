@@ -1,8 +1,6 @@
 /** Large reads leave room for other requests, and admission learns what they cost (S23). */
 import { afterEach, expect, it, vi } from "vitest";
 import { ValueKey } from "../../../access/sealing/value-key.js";
-import { TimeSlice } from "../../../replication/time-slice.js";
-import { ManualClock } from "../../support/manual-clock.js";
 import { MemoryStore } from "../../support/memory-store.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
@@ -65,18 +63,3 @@ it.each([
     expect(Math.round(work.readBytes / 1_000)).toBe(200);
   },
 );
-
-it("CPU time slicing lets a short task run before a long task that started earlier has finished", async () => {
-  const clock = new ManualClock();
-  const slice = new TimeSlice(clock);
-  const steps: string[] = [];
-  const work = async (name: string, count: number): Promise<void> => {
-    for (let i = 0; i < count; i++) {
-      while (slice.isUsedUp) await slice.nextTurn();
-      slice.measure(() => (clock.nowMs += 100));
-      steps.push(name);
-    }
-  };
-  await Promise.all([work("long", 4), work("short", 1)]);
-  expect(steps).toEqual(["long", "short", "long", "long", "long"]);
-});

@@ -7,6 +7,7 @@ import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { sealerOf } from "../../../access/secret/cluster-secrets.js";
 import { RecordKind } from "../../../core/record-kind.js";
 import { tokenOf } from "../../../core/token.js";
+import { Scheduler } from "../../../core/scheduler.js";
 import { NO_CLAUSES } from "../../../database/commands/clauses.js";
 import { encodeReadRequest } from "../../../database/commands/read-request.js";
 import { decodeCommand, encodeCommand } from "../../../database/commands/write-command.js";
@@ -86,6 +87,7 @@ function read(tables: TableLookup, pk: string): Promise<Uint8Array> {
   return createMachine({ tables, vectors: node.vectors, clock: node.clock }).read(
     encodeReadRequest({ kind: "get", keys: [rowKey(pk)], clauses: NO_CLAUSES }),
     view(),
+    new Scheduler(node.clock).own,
   );
 }
 

@@ -2,6 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { nextInteger } from "../../../core/random.js";
 import { RecordKind } from "../../../core/record-kind.js";
+import { TimeSlice } from "../../../core/scheduler.js";
 import { isForeign } from "../../../database/replica/own-rows.js";
 import { PAGE_BYTES } from "../../../database/vectors/code-memory.js";
 import { runFor, runThrough } from "../../support/run-clock.js";
@@ -169,7 +170,9 @@ describe("a long scan", () => {
 
   it("misses no entry that is moved to another page during a pause (V4)", async () => {
     const node = await slowNode();
-    vi.spyOn(node.vectors.slice, "nextTurn").mockImplementationOnce(async () => {
+    const nextTurn = vi.spyOn(TimeSlice.prototype, "nextTurn");
+    onTestFinished(() => nextTurn.mockRestore());
+    nextTurn.mockImplementationOnce(async () => {
       node.clock.monotonicMs = () => node.clock.nowMs;
       for (let i = 0; i < 600; i += 2) await node.remove(`k${i}`);
       await node.feed();

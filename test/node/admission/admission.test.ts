@@ -1,7 +1,8 @@
 /** Admission in virtual time (S23), in front of a server that does a fixed amount of work in each millisecond. */
 import { describe, expect, it } from "vitest";
 import { CoveyError } from "../../../core/errors.js";
-import { Admission, type AdmissionRequest, type Ticket } from "../../../node/admission/admission.js";
+import { Scheduler, SLICE_MS } from "../../../core/scheduler.js";
+import { Admission, type AdmissionRequest } from "../../../node/admission/admission.js";
 import { ManualClock } from "../../support/manual-clock.js";
 
 const MEGABYTE = 1024 * 1024;
@@ -13,35 +14,36 @@ interface Outcome {
   error?: unknown;
 }
 
-/** `workMs` is how long the request takes the server. With Infinity, it waits for something else and never ends. */
 type Sent = Partial<AdmissionRequest> & {
+  readonly owner?: string;
+  /** How long the request takes the server. With Infinity, it waits for something else and never ends. */
   readonly workMs?: number;
+  /** The part of `workMs` that its steps are charged for. The rest is like time on the disk. */
+  readonly measuredPart?: number;
   readonly resultBytes?: number;
   readonly isUnparsed?: true;
 };
 
 class Server {
   readonly clock = new ManualClock();
-  readonly admission = new Admission({
-    clock: this.clock,
-    costMax: 256,
-    idleMs: () => this.#idleMs,
-    contention: () => this.contention,
-  });
-  contention = 1;
+  readonly scheduler = new Scheduler(this.clock);
+  readonly admission = new Admission({ clock: this.clock, costMax: 256 });
   /** First come, first served. */
-  readonly #running: { ticket: Ticket; outcome: Outcome; leftMs: number; resultBytes: number }[] = [];
-  #idleMs = 0;
+  readonly #running: { leftMs: number; charge: (ms: number) => void; finish: () => void }[] = [];
 
-  send({ workMs = 1, resultBytes = 0, isUnparsed, ...request }: Sent = {}): Outcome {
+  send({
+    owner = "noisy",
+    workMs = 1,
+    measuredPart = 0,
+    resultBytes = 0,
+    isUnparsed,
+    ...request
+  }: Sent = {}): Outcome {
     const arrivedMs = this.clock.nowMs;
     const outcome: Outcome = { arrivedMs };
-    const start = (ticket: Ticket): void => {
-      outcome.startedMs = this.clock.nowMs;
-      if (workMs < Infinity) this.#running.push({ ticket, outcome, leftMs: workMs, resultBytes });
-    };
-    const admitted = this.admission[isUnparsed ? "admitUnparsed" : "admit"]({
-      owner: "noisy",
+    const slice = this.scheduler.sliceOf(owner);
+    const ticket = this.admission[isUnparsed ? "ticketForUnparsed" : "ticketFor"]({
+      slice,
       table: "a",
       operation: "PutItem",
       isRead: false,
@@ -53,8 +55,17 @@ class Server {
       isClientGone: () => false,
       ...request,
     });
-    if (admitted instanceof Promise) admitted.then(start, (error: unknown) => (outcome.error = error));
-    else start(admitted);
+    const finish = (): void => {
+      outcome.endedMs = this.clock.nowMs;
+      ticket.finish(resultBytes);
+    };
+    const start = (): void => {
+      outcome.startedMs = this.clock.nowMs;
+      if (workMs < Infinity)
+        this.#running.push({ leftMs: workMs, charge: (ms) => slice.spend(ms * measuredPart), finish });
+    };
+    if (ticket.tryToStart()) start();
+    else ticket.wait(start, (error) => (outcome.error = error));
     return outcome;
   }
 
@@ -66,24 +77,22 @@ class Server {
   async run(ms: number, eachMs?: (ms: number) => void): Promise<void> {
     for (let i = 0; i < ms; i++) {
       eachMs?.(i);
-      this.#idleMs += this.#work(1);
+      this.#work(1);
       this.clock.advance(1);
       await new Promise((resolve) => setImmediate(resolve));
     }
   }
 
-  /** Returns the unused time. */
-  #work(ms: number): number {
+  #work(ms: number): void {
     for (let first = this.#running[0]; first !== undefined && ms > 0; first = this.#running[0]) {
       const used = Math.min(ms, first.leftMs);
       ms -= used;
       first.leftMs -= used;
+      first.charge(used);
       if (first.leftMs > 0) break;
       this.#running.shift();
-      first.outcome.endedMs = this.clock.nowMs;
-      this.admission.finish(first.ticket, first.resultBytes);
+      first.finish();
     }
-    return ms;
   }
 }
 
@@ -194,6 +203,13 @@ describe("admission control's estimate of a request's cost", () => {
     expect(started(server.sendMany(100, { ...SCAN, itemCount: 25 }))).toBe(1);
   });
 
+  it("grows with the time that earlier requests took, even if they were small and failed", async () => {
+    const server = new Server();
+    server.sendMany(16, { workMs: 50, measuredPart: 1 });
+    await server.run(801);
+    expect(started(server.sendMany(100))).toBe(2);
+  });
+
   it("depends on the size of earlier results for the same table and operation", async () => {
     const server = new Server();
     const get = { operation: "GetItem", isRead: true };
@@ -206,33 +222,36 @@ describe("admission control's estimate of a request's cost", () => {
 });
 
 describe("admission control while one principal floods the node", () => {
-  it.each([
-    ["another principal", { owner: "quiet" }],
-    ["another table of the same principal", { table: "b" }],
-  ])("light traffic from %s is never throttled and keeps a low latency", async (_, quiet) => {
+  it.each([1, 500])("keeps its backlog short for another principal (flooded tables: %i)", async (tables) => {
     const server = new Server();
     const [ofNoisy, ofQuiet]: [Outcome[], Outcome[]] = [[], []];
     await server.run(3_000, (ms) => {
-      ofNoisy.push(...server.sendMany(4));
-      if (ms % 20 === 0) ofQuiet.push(server.send(quiet));
+      for (let i = 0; i < 4; i++)
+        ofNoisy.push(server.send({ table: `t${(4 * ms + i) % tables}`, measuredPart: 0.2 }));
+      if (ms % 20 === 0) ofQuiet.push(server.send({ owner: "quiet", measuredPart: 0.2 }));
     });
     expect(served(ofNoisy).length).toBeGreaterThan(2_800);
     await server.run(100);
     expect(throttled(ofQuiet)).toEqual([]);
     expect(slowestMs(ofQuiet.slice(50))).toBeLessThan(40);
-    await server.run(3_000);
-    expect(server.admission.bound).toBe(256);
   });
 
-  it("spreading the flood over many tables does not delay another principal's requests", async () => {
+  it("starts a request for another of its tables before the backlog of the flooded one", async () => {
     const server = new Server();
-    const ofQuiet: Outcome[] = [];
-    await server.run(1_000, (ms) => {
-      for (let i = 0; i < 4; i++) server.send({ table: `t${(4 * ms + i) % 500}` });
-      if (ms >= 600 && ms % 20 === 0) ofQuiet.push(server.send({ owner: "quiet" }));
-    });
-    await server.run(100);
-    expect(slowestMs(ofQuiet)).toBeLessThan(40);
+    server.sendMany(2_000);
+    const other = server.sendMany(1, { table: "b" });
+    await server.run(3);
+    expect(started(other)).toBe(1);
+  });
+
+  it("starts none of its requests while it has no time, and all in the next turn", async () => {
+    const server = new Server();
+    const slice = server.scheduler.sliceOf("noisy");
+    slice.begin(() => (server.clock.nowMs += SLICE_MS));
+    const waiting = server.sendMany(10);
+    expect([started(waiting), started(server.sendMany(1, { owner: "quiet" }))]).toEqual([0, 1]);
+    await server.run(1);
+    expect(started(waiting)).toBe(10);
   });
 
   it("the principal's small requests do not wait for its large ones, nor its reads for its writes", () => {
@@ -243,51 +262,11 @@ describe("admission control while one principal floods the node", () => {
     expect(started(server.sendMany(1, { operation: "GetItem", isRead: true }))).toBe(1);
   });
 
-  it.each([
-    ["run one after another on a machine with spare cores", 1, true, 10],
-    ["run one after another on a busy machine that they have to themselves", 2, false, 10],
-    ["rest after each one on a busy machine", 2, true, 2],
-  ])(
-    "runs large requests back to back, pausing between them only if the CPU is contended and others need it (they %s)",
-    async (_, contention, isShared, count) => {
-      const server = new Server();
-      server.contention = contention;
-      const scans = server.sendMany(20, { ...SCAN, resultBytes: MEGABYTE, workMs: 100 });
-      await server.run(1_050, (ms) => {
-        if (isShared && ms % 50 === 0) server.send({ owner: "quiet", workMs: 0 });
-      });
-      expect(served(scans)).toHaveLength(count);
-    },
-  );
-
-  it("pauses after a large request to let small ones run, even if it took over a second", async () => {
+  it("keeps the full bound if requests are slow but take little CPU, as with a slow disk", async () => {
     const server = new Server();
-    server.contention = 2;
-    const scans = server.sendMany(2, {
-      ...SCAN,
-      resultBytes: MEGABYTE,
-      requestBytes: 4 * MEGABYTE,
-      workMs: 1_200,
-    });
-    const quiet = (ms: number) => ms % 50 === 0 && server.send({ owner: "quiet", workMs: 0 });
-    await server.run(1_500, quiet);
-    expect(started(scans)).toBe(1);
-  });
-
-  it("does not pause between large requests when no small requests are competing", async () => {
-    const server = new Server();
-    server.contention = 2;
-    const scan = (table: string) =>
-      server.sendMany(10, { ...SCAN, table, resultBytes: MEGABYTE, workMs: 100 });
-    const scans = [...scan("a"), ...scan("b")];
-    await server.run(1_050);
-    expect(served(scans)).toHaveLength(10);
-  });
-
-  it("does not lower the concurrency limit if requests are slow but the CPU is idle, as with a slow disk", async () => {
-    const server = new Server();
-    await server.run(200, () => server.send({ table: String(server.clock.nowMs % 2), workMs: Infinity }));
-    expect(server.admission.bound).toBe(256);
+    server.send({ owner: "quiet", measuredPart: 1 });
+    await server.run(5);
+    expect(started(server.sendMany(1_000, { workMs: Infinity }))).toBe(256);
   });
 });
 

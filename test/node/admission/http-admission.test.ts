@@ -1,6 +1,7 @@
 /** Admission on a real port with a real gate (S23). The admission's own clock moves only when the test says so. */
 import { expect, it, onTestFinished } from "vitest";
 import type { Credentials } from "../../../core/signature.js";
+import { Scheduler } from "../../../core/scheduler.js";
 import { Admission } from "../../../node/admission/admission.js";
 import { ManualClock } from "../../support/manual-clock.js";
 import { Endpoint } from "../http/endpoint.js";
@@ -104,7 +105,11 @@ it("a queued request is not executed if its access key was deleted while it wait
 it("large request bodies that arrive together are parsed in separate event loop turns", async () => {
   const world = new TestGate();
   const clock = new SteppedClock();
-  const endpoint = await new Endpoint({ clock, limits: { requestBytesMax: 2_000_000 } }).start();
+  const endpoint = await new Endpoint({
+    clock,
+    scheduler: new Scheduler(clock),
+    limits: { requestBytesMax: 2_000_000 },
+  }).start();
   onTestFinished(() => endpoint.stop());
   let [inTurn, most] = [0, 0];
   endpoint.database.respond = () => {

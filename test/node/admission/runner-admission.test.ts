@@ -2,6 +2,7 @@
 import { describe, expect, it, vi } from "vitest";
 import type { Caller } from "../../../access/principal.js";
 import { CoveyError } from "../../../core/errors.js";
+import { Scheduler } from "../../../core/scheduler.js";
 import { Admission } from "../../../node/admission/admission.js";
 import { MemoryAccount } from "../../../node/memory/memory-account.js";
 import { createLogger } from "../../../node/logging.js";
@@ -22,6 +23,7 @@ function runnerOf(execute: OperationRunnerOptions["database"]["execute"]) {
   const runner = new OperationRunner("HTTP", {
     database: { operations: new Set(), execute },
     admission,
+    scheduler: new Scheduler(clock),
     clock,
     logger: createLogger({ level: "info", node: "test" }, { write: () => undefined }),
     memory: new MemoryAccount(512 * 2 ** 20),
@@ -69,7 +71,7 @@ describe("the cost information given to admission control", () => {
     ["UpdateTable", { TableName }, { table: "" }],
   ])("has the right item count or table name for %s", async (operation, input, expected) => {
     const { admission, run } = runnerOf(() => Promise.resolve(Buffer.from("{}")));
-    const admit = vi.spyOn(admission, "admit");
+    const admit = vi.spyOn(admission, "ticketFor");
     await run(operation, input);
     expect(admit.mock.calls[0]![0]).toMatchObject(expected);
   });

@@ -2,6 +2,7 @@
 import { pino } from "pino";
 import { Registry } from "prom-client";
 import { SystemClock } from "../../../core/system.js";
+import { Scheduler } from "../../../core/scheduler.js";
 import type { Database, RequestContext } from "../../../database/database.js";
 import { Admission } from "../../../node/admission/admission.js";
 import { MemoryAccount } from "../../../node/memory/memory-account.js";
@@ -38,6 +39,7 @@ export function runnerFor(database: FakeDatabase, options: Partial<CallRunnerOpt
     database,
     clock,
     admission: new Admission({ clock, costMax: 256 }),
+    scheduler: new Scheduler(clock),
     arrivedMs: () => clock.monotonicMs(),
     logger: pino({ level: "silent" }),
     metrics: new RequestMetrics(new Registry()),

@@ -1,6 +1,7 @@
 /** A gRPC server on a free port, backed by a fake database and cluster view, plus raw clients for it. */
 import { Client, credentials, Metadata, type ClientDuplexStream, type ServiceError } from "@grpc/grpc-js";
 import { SystemClock } from "../../../core/system.js";
+import { Scheduler } from "../../../core/scheduler.js";
 import { createClusterService } from "../../../node/grpc/cluster-service.js";
 import type { ClusterView, StatusView, TopologyView } from "../../../node/grpc/cluster-view.js";
 import { createDatabaseService } from "../../../node/grpc/database-service.js";
@@ -99,7 +100,14 @@ export async function startFixture(
   const runner = runnerFor(database, options.runner);
   const { callsInFlightMax = 1024, shutdownGraceMs = 5_000 } = options;
   const memory = new MemoryAccount(options.memoryBytesMax ?? 512 * 1024 * 1024);
-  const pipeline = new PipelineHandler({ runner, cluster, clock, memory, callsInFlightMax });
+  const pipeline = new PipelineHandler({
+    runner,
+    cluster,
+    clock,
+    scheduler: new Scheduler(clock),
+    memory,
+    callsInFlightMax,
+  });
   const intake = new GrpcIntake({
     clock,
     memory: memory.messages,

@@ -2,6 +2,7 @@
 import type { IncomingHttpHeaders } from "node:http";
 import { exchange } from "../../../core/connections/http-request.js";
 import { SystemClock } from "../../../core/system.js";
+import { Scheduler } from "../../../core/scheduler.js";
 import type { Database, RequestContext } from "../../../database/database.js";
 import { Admission } from "../../../node/admission/admission.js";
 import { createDynamoDbServer, type DynamoDbServerOptions } from "../../../node/http/dynamodb-server.js";
@@ -108,6 +109,7 @@ export class Endpoint {
       database: this.database,
       clock: this.clock,
       admission: new Admission({ clock: this.clock, costMax: 256 }),
+      scheduler: new Scheduler(this.clock),
       arrivedMs: () => this.clock.monotonicMs(),
       logger: createLogger(
         { level: "info", node: "test" },

@@ -184,7 +184,15 @@ describe("binary frames between nodes", () => {
 
   it("decode an unknown error code as InternalServerError, keeping whether the write was applied", () => {
     const error = { code: "NewException", message: "new", outcome: "none", retryable: false };
-    const reply = { kind: "forwardReply", requestId: 1, partition: 2, error, leader: "", index: 0 };
+    const reply = {
+      kind: "forwardReply",
+      requestId: 1,
+      partition: 2,
+      error,
+      leader: "",
+      index: 0,
+      usedMicroseconds: 0,
+    };
     expect(read(write([reply as PeerMessage])).messages).toEqual([
       { ...reply, error: { ...error, code: "InternalServerError" } },
     ]);

@@ -26,6 +26,7 @@ const pair = fc.oneof(
 const rows = fc.array(fc.record({ key: bytes, value: bytes }), { maxLength: 5 });
 
 /** An optional trace context, since most requests are not traced. */
+const principal = fc.option(fc.string({ minLength: 1, maxLength: 600 }), { nil: undefined });
 const trace = fc.option(fc.string({ minLength: 1, maxLength: 60 }), { nil: undefined });
 
 /** Fields common to all messages between replicas. */
@@ -236,6 +237,7 @@ export const messagesByKind = {
     ...replica,
     requestId: count,
     command: bytes,
+    principal,
   }),
   quorumReadReply: fc.record({
     kind: fc.constant("quorumReadReply" as const),
@@ -259,6 +261,7 @@ export const messagesByKind = {
     trace,
     depth: fc.option(fc.nat(10), { nil: undefined }),
     hopsLeft: small,
+    principal,
     retry: fc.boolean(),
   }),
   forwardReply: fc.record({
@@ -277,6 +280,7 @@ export const messagesByKind = {
       { nil: undefined },
     ),
     leader: nodeId,
+    usedMicroseconds: count,
     isMoved: fc.constantFrom(true, undefined),
   }),
   control: fc.record({ kind: fc.constant("control" as const), topic: fc.string({ maxLength: 40 }), bytes }),

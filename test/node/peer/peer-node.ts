@@ -16,6 +16,7 @@ import type { NodeTls } from "../../../node/tls/node-tls.js";
 import type { OperatorCertificate } from "../../../node/tls/operator-certificate.js";
 import { TlsAcceptor } from "../../../node/tls/tls-acceptor.js";
 import type { VersionRange } from "../../../core/version.js";
+import { Scheduler } from "../../../core/scheduler.js";
 
 export const CLUSTER = "c1";
 
@@ -77,6 +78,7 @@ export class PeerNode {
       certificates,
       operator,
       clock: this.clock,
+      scheduler: new Scheduler(this.clock),
       logger,
       handshakeTimeoutMs: 60_000,
     };

@@ -11,6 +11,7 @@ import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { kernelRandomBytes } from "../../../core/crypto/kernel-random.js";
 import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { SYSTEM_PARTITION } from "../../../core/ids.js";
+import { Scheduler } from "../../../core/scheduler.js";
 import { CACHED_KEYS } from "../../../database/records/cached-keys.js";
 import { ClusterServices, type ClusterServicesOptions } from "../../../node/runtime/cluster-services.js";
 import { settings, withDerivedSettings } from "../../../node/config/settings.js";
@@ -51,6 +52,7 @@ async function start(nodeId: string, secrets: ClusterSecret[]) {
       recordSecrets: () => undefined,
     },
     clock,
+    scheduler: new Scheduler(clock),
     random: world.stream(nodeId),
     logger: pino({ enabled: false }),
     platform: {

@@ -1,5 +1,6 @@
 import { expect, it, vi } from "vitest";
 import { AppliedState, type AppliedStateOptions } from "../../../replication/partition/applied-state.js";
+import { writeRequest } from "./write-request.js";
 
 it.each([
   [new RangeError("Maximum call stack size exceeded"), "refused", [1, 0]],
@@ -15,7 +16,9 @@ it.each([
       readFailed,
     };
     const state = new AppliedState(options as unknown as AppliedStateOptions);
-    expect(await new Promise((settle) => state.serve(new Uint8Array(), settle))).toMatchObject({ kind });
+    expect(await new Promise((settle) => state.serve(writeRequest(new Uint8Array()), settle))).toMatchObject({
+      kind,
+    });
     expect([onBug.mock.calls.length, readFailed.mock.calls.length]).toEqual(calls);
   },
 );

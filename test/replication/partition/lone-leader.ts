@@ -1,6 +1,7 @@
 import { BALLOT_NONE } from "../../../core/ballot.js";
 import { bytesToMapKey } from "../../../core/bytes.js";
 import { SeededRandom } from "../../../core/random.js";
+import { Scheduler } from "../../../core/scheduler.js";
 import type { AttemptResult, Request } from "../../../replication/partition/request.js";
 import { decodeEntry } from "../../../replication/consensus/entry.js";
 import { LogTail } from "../../../replication/consensus/log-tail.js";
@@ -45,6 +46,11 @@ export class Leader {
   /** Operations that are only available from the log. */
   readonly logged = new Map<string, KnownOperation>();
   nowMs = 0;
+  readonly scheduler = new Scheduler({
+    monotonicMs: () => this.nowMs,
+    after: (_, end) => (this.#pauses.push(end), () => undefined),
+    atTurnEnd: setImmediate,
+  });
   /** While true, store reads block until `load` is called. */
   holdsLoads = false;
   /** While true, every row is a cache hit. */
@@ -54,6 +60,7 @@ export class Leader {
   wakes = 0;
   readonly bugs: unknown[] = [];
   readonly #store = new Map<string, Uint8Array>();
+  readonly #pauses: (() => void)[] = [];
   #loads: (() => void)[] = [];
   #marks: number[] = [];
   #appliedIndex = 0;
@@ -63,7 +70,7 @@ export class Leader {
       {
         partition: 0,
         consensus: this.consensus,
-        clock: { monotonicMs: () => this.nowMs },
+        clock: { monotonicMs: () => this.nowMs, wallMs: () => 0 },
         machine: this.machine,
         range: () => WHOLE_RANGE,
         operations: this.operations,
@@ -77,9 +84,8 @@ export class Leader {
         reads: this.reads,
         wake: () => void this.wakes++,
         onBug: (error) => this.bugs.push(error),
-        fail: (error) => {
-          throw error;
-        },
+        fail: rethrow,
+        stopNode: rethrow,
       },
       0,
     );
@@ -98,11 +104,15 @@ export class Leader {
 
   submit(
     command: RegisterCommand,
-    options: Partial<Pick<Request, "operationId" | "retry" | "beganMs" | "deadlineMs">> = {},
+    options: Partial<Pick<Request, "operationId" | "retry" | "beganMs" | "deadlineMs" | "slice">> = {},
   ): AttemptResult[] {
     const ends: AttemptResult[] = [];
     const times = { beganMs: this.nowMs, deadlineMs: this.nowMs + 10_000 };
-    const request = writeRequest(encodeCommand(command), { ...times, ...options });
+    const request = writeRequest(encodeCommand(command), {
+      ...times,
+      slice: this.scheduler.sliceOf(),
+      ...options,
+    });
     this.pipeline.submit(request, (end) => ends.push(end));
     return ends;
   }
@@ -114,7 +124,7 @@ export class Leader {
   /** Runs the driver's end-of-turn processing. */
   async turn(): Promise<void> {
     await new Promise<void>((resolve) => setImmediate(resolve));
-    this.pipeline.evaluate(this.nowMs, 0);
+    this.pipeline.evaluate();
     const output = this.consensus.takeOutput();
     if (output.lost) {
       this.pipeline.lost();
@@ -153,6 +163,10 @@ export class Leader {
     for (const load of this.#loads.splice(0)) load();
   }
 
+  endPauses(): void {
+    for (const end of this.#pauses.splice(0)) end();
+  }
+
   loseBallot(): void {
     const ballot = { round: 9, nodeId: "z", boot: 1 };
     this.consensus.receive("z", { kind: "prepare", partition: 0, epoch: 1, ...EMPTY_LOG, ballot }, 0);
@@ -164,6 +178,10 @@ export class Leader {
     if (this.holdsLoads) await new Promise<void>((resolve) => this.#loads.push(resolve));
     return found;
   }
+}
+
+function rethrow(error: unknown): never {
+  throw error;
 }
 
 /** Expected results of a command that ran when the register held `before`. */

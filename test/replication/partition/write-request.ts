@@ -1,4 +1,6 @@
+import { Scheduler } from "../../../core/scheduler.js";
 import type { Request } from "../../../replication/partition/request.js";
+import { ManualClock } from "../../support/manual-clock.js";
 
 /** Builds a write request for partition 0 without a deadline. `options` overrides the defaults. */
 export function writeRequest(command: Uint8Array, options: Partial<Request> = {}): Request {
@@ -15,6 +17,7 @@ export function writeRequest(command: Uint8Array, options: Partial<Request> = {}
     depth: undefined,
     session: undefined,
     trace: undefined,
+    slice: new Scheduler(new ManualClock()).sliceOf(),
     ...options,
   };
 }

@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { CoveyError } from "../../../core/errors.js";
+import { Scheduler } from "../../../core/scheduler.js";
+import { ManualClock } from "../../support/manual-clock.js";
 import type { Forward, ForwardReply, PeerMessage } from "../../../replication/messages.js";
 import type { AttemptResult, Request } from "../../../replication/partition/request.js";
 import { Forwarding, replyOf } from "../../../replication/requests/forwarding.js";
@@ -15,6 +17,7 @@ class Asking {
       self: "a",
       boot,
       clock: { monotonicMs: () => 0 },
+      scheduler: new Scheduler(new ManualClock()),
       arrivals: { earliestMs: () => 0 },
       transport: {
         send: (_, message) => this.#sent.push(message),

@@ -4,6 +4,7 @@
  */
 import type { Background } from "../../../core/background.js";
 import { nextInteger, SeededRandom } from "../../../core/random.js";
+import { Scheduler } from "../../../core/scheduler.js";
 import { CACHED_KEYS } from "../../../database/records/cached-keys.js";
 import { ReplicationDriver } from "../../../replication/replication-driver.js";
 import { SystemMachine } from "../../../replication/system-group/system-machine.js";
@@ -92,6 +93,7 @@ export class ReplicaNode extends SimulatedProcess {
       store,
       clock,
       background: this.background,
+      scheduler: new Scheduler(clock),
       random: new SeededRandom(nextInteger(this.random, 2 ** 32)),
       transport,
       settings: this.settings,

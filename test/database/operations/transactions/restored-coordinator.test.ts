@@ -6,6 +6,7 @@ import { randomUUID } from "node:crypto";
 import { beforeEach, expect, it, vi } from "vitest";
 import { Background } from "../../../../core/background.js";
 import { SeededRandom } from "../../../../core/random.js";
+import { Scheduler } from "../../../../core/scheduler.js";
 import { decodeCommand } from "../../../../database/commands/write-command.js";
 import { createDatabase } from "../../../../database/create-database.js";
 import type { SdkNode } from "../../../support/sdk-node.js";
@@ -32,6 +33,7 @@ function transact(start: { startId: string; bootCount: number }, TransactItems: 
     tables,
     clock,
     background: new Background({ clock }),
+    scheduler: new Scheduler(clock),
     random: new SeededRandom(1),
     newUuid: randomUUID,
     logger: NO_LOG,

@@ -6,9 +6,9 @@ import { createConnection } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { clusterService, FRAME_CALLS_MAX, pipelineMethod } from "../../../../proto/services.js";
-import { TimeSlice } from "../../../../replication/time-slice.js";
 import { startFixture, type Fixture } from "../../grpc/grpc-fixture.js";
 import { TestGate } from "./test-gate.js";
+import { TimeSlice } from "../../../../core/scheduler.js";
 
 const world = new TestGate();
 let fixture: Fixture;
@@ -93,8 +93,8 @@ it("an unauthenticated connection that never closes does not delay shutdown", as
 });
 
 it("a gRPC stream answers a maximum-size batch of calls before it reads the next batch", async () => {
-  const isUsedUp = vi.spyOn(TimeSlice.prototype, "isUsedUp", "get").mockReturnValue(false);
-  onTestFinished(() => isUsedUp.mockRestore());
+  const canBegin = vi.spyOn(TimeSlice.prototype, "canBegin", "get").mockReturnValue(true);
+  onTestFinished(() => canBegin.mockRestore());
   const frames = [FRAME_CALLS_MAX, 1].map((count) => {
     const frame = Buffer.concat([
       Buffer.alloc(5),

@@ -2,6 +2,7 @@
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { CoveyError } from "../../../../core/errors.js";
 import type { Credentials } from "../../../../core/signature.js";
+import { Scheduler } from "../../../../core/scheduler.js";
 import { Admission } from "../../../../node/admission/admission.js";
 import { MemoryAccount } from "../../../../node/memory/memory-account.js";
 import { OperationRunner } from "../../../../node/operation-runner.js";
@@ -68,6 +69,7 @@ describe("fair scheduling of requests among principals", () => {
       ...{ clock, memory, requestTimeoutMs: 10_000, requestsInFlightMax: 100 },
       database: { operations: new Set(), execute: () => Promise.resolve(Buffer.from("{}")) },
       admission: new Admission({ clock, costMax: 256 }),
+      scheduler: new Scheduler(clock),
       logger: new TestGate().logger,
     });
     let sessions = 0;
@@ -97,10 +99,10 @@ describe("fair scheduling of requests among principals", () => {
 
   it("delays a role's next large request by about three times as long as its last one took to parse", async () => {
     const { parse } = start();
-    expect(await parse("heavy", 1_000)).toBe(0);
-    expect(await parse("light", 10)).toBe(0);
-    expect(await parse("heavy", 3_000)).toBeGreaterThan(2_500);
-    await expect(parse("heavy", 1)).rejects.toMatchObject({ code: "ThrottlingException" });
+    expect(await parse("light", 1)).toBe(0);
+    expect(await parse("heavy", 500)).toBe(0);
+    expect(await parse("light", 1)).toBe(0);
+    expect(await parse("heavy", 500)).toBeGreaterThan(1_400);
   });
 
   it("delays a bulk loader's requests only while other principals use the node", async () => {

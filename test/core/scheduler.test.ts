@@ -1,0 +1,131 @@
+/** The scheduler in virtual time (S23). A turn of the real event loop is a turn. */
+import { setImmediate } from "node:timers/promises";
+import { expect, it } from "vitest";
+import { Scheduler, SLICE_MS, TURN_MS, YIELDING_SLICE_MS, type TimeSlice } from "../../core/scheduler.js";
+import { ManualClock } from "../support/manual-clock.js";
+
+class Node {
+  readonly clock = new ManualClock();
+  readonly scheduler = new Scheduler(this.clock);
+  /** Who ran each step. */
+  readonly steps: string[] = [];
+
+  /** Runs steps of `stepMs` each, as fast as the scheduler allows. */
+  work(principal: string, stepMs: number, count = Infinity, name = principal): TimeSlice {
+    const slice = this.scheduler.sliceOf(principal);
+    const run = async (): Promise<void> => {
+      for (let i = 0; i < count && !this.#isStopped; i++) {
+        while (slice.isUsedUp) await slice.nextTurn();
+        slice.measure(() => (this.steps.push(name), (this.clock.nowMs += stepMs)));
+      }
+    };
+    void run();
+    return slice;
+  }
+
+  #isStopped = false;
+
+  /** Runs turns, with `idleMs` between them, and then stops all work. */
+  async run(ms: number, eachTurn?: () => void, idleMs = 0.25): Promise<void> {
+    for (const endMs = this.clock.nowMs + ms; this.clock.nowMs < endMs; this.clock.advance(idleMs)) {
+      eachTurn?.();
+      await setImmediate();
+    }
+    this.#isStopped = true;
+  }
+
+  /** Like `run`, with a small request of another principal in every turn. */
+  runShared(ms: number, light = this.scheduler.sliceOf("light")): Promise<void> {
+    return this.run(ms, () => light.begin(() => (this.clock.nowMs += 0.01)), 1);
+  }
+}
+
+it("a principal's short request finishes before its long one that started earlier", async () => {
+  const node = new Node();
+  node.work("a", SLICE_MS, 4, "long");
+  node.work("a", SLICE_MS, 1, "short");
+  await node.run(100);
+  expect(node.steps).toEqual(["long", "long", "short", "long", "long"]);
+});
+
+it("a principal gets no more time by having more requests", async () => {
+  const node = new Node();
+  const many = Array.from({ length: 50 }, () => node.work("a", 0.5));
+  const one = node.work("b", 0.5);
+  await node.run(2_000);
+  expect(many.reduce((sum, { usedMs }) => sum + usedMs, 0) / one.usedMs).toBeCloseTo(1, 1);
+});
+
+it("a principal gets at most about twice the time of another by having longer steps", async () => {
+  const node = new Node();
+  const [long, short] = [node.work("a", 40), node.work("b", 0.5)];
+  await node.run(10_000);
+  expect(long.usedMs / short.usedMs).toBeLessThan(2.5);
+});
+
+it("long steps get a quarter of the time while a light principal uses the node, and nearly all of it otherwise", async () => {
+  const [shared, alone, besideJob] = [new Node(), new Node(), new Node()];
+  const slices = [shared, alone, besideJob].map((node) => node.work("heavy", 40));
+  await Promise.all([
+    shared.runShared(5_000),
+    alone.run(5_000),
+    besideJob.runShared(5_000, besideJob.scheduler.own),
+  ]);
+  expect(slices.map(({ usedMs }) => Math.round(usedMs / 1_250))).toEqual([1, 4, 4]);
+});
+
+it("very long steps leave gaps even if no other principal uses the node", async () => {
+  const node = new Node();
+  const slice = node.work("heavy", 500);
+  await node.run(10_000, undefined, 10);
+  expect(slice.usedMs).toBeLessThan(6_000);
+});
+
+it("a heavy principal's slice is shorter only while a light one is present", async () => {
+  const node = new Node();
+  const heavy = node.work("heavy", YIELDING_SLICE_MS);
+  const perTurn: number[] = [];
+  const startMs = node.clock.nowMs;
+  await node.run(3_000, () => {
+    if (node.clock.nowMs - startMs < 1_000) node.scheduler.sliceOf("light").spend(0.01);
+    perTurn.push(node.steps.splice(0).length);
+  });
+  expect([perTurn[200], perTurn.at(-1), heavy.isYielding]).toEqual([1, SLICE_MS / YIELDING_SLICE_MS, false]);
+});
+
+it("a light principal does not pause after one slow step, such as one with a garbage collection", async () => {
+  const node = new Node();
+  const [first, second] = [node.scheduler.sliceOf("a"), node.scheduler.sliceOf("b")];
+  first.spend(0.01);
+  second.spend(30);
+  await setImmediate();
+  expect(second.canBegin).toBe(true);
+});
+
+it("many busy principals do not make a turn long, and a light one goes before them", async () => {
+  const node = new Node();
+  for (let i = 0; i < 100; i++) node.work(`heavy${i}`, SLICE_MS);
+  const turns: string[][] = [];
+  await node.run(2_000, () => {
+    if (turns.push(node.steps.splice(0)) === 50) node.work("light", 0.1, 1);
+  });
+  expect(Math.max(...turns.map(({ length }) => length)) * SLICE_MS).toBeLessThan(TURN_MS + 2 * SLICE_MS);
+  expect([turns[50]![0], new Set(turns.flat()).size]).toEqual(["light", 101]);
+});
+
+it("a principal's requests can begin while its long work has used up the slice", () => {
+  const slice = new Node().work("a", 100, 1);
+  expect([slice.isUsedUp, slice.canBegin]).toEqual([true, true]);
+});
+
+it("a step within another one counts once, and one that throws counts too", () => {
+  const { clock, scheduler } = new Node();
+  const [outer, inner] = [scheduler.sliceOf("a"), scheduler.sliceOf("b")];
+  const step = (): never => {
+    clock.nowMs += 1;
+    inner.measure(() => (clock.nowMs += 2));
+    throw new Error("failed");
+  };
+  expect(() => outer.begin(step)).toThrow("failed");
+  expect([outer.usedMs, inner.usedMs]).toEqual([1, 2]);
+});
