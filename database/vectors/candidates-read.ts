@@ -38,7 +38,10 @@ export function vectorIndexAt(tables: TableLookup, key: Uint8Array): VectorIndex
   return table && vectorIndexesOf(table).find(({ id }) => id === indexOfGlobalIndexKey(key));
 }
 
-/** Rejects with CoveyError if the index was deleted, or if another replica should serve the read. */
+/**
+ * The group's memory counts against the principal of `slice` (V10). Rejects with CoveyError if the index was deleted, or if another replica
+ * should serve the read.
+ */
 export async function readCandidates(
   request: CandidatesRequest,
   view: PartitionView,

@@ -34,6 +34,8 @@ export class Group {
   countedBytes = 0;
   /** The monotonic time of the last search. */
   searchedMs = -Infinity;
+  /** Who made the last search. */
+  principal: string | undefined;
   isDropped = false;
   /** Changes are numbered from 1. */
   lastChange = 0;

@@ -12,8 +12,9 @@ import type { TableLookup } from "../tables/table-catalog.js";
 import { CodeMemory, PAGE_BYTES } from "./code-memory.js";
 import { GroupRows, type GroupSource } from "./group-rows.js";
 import { Group, type GroupContext } from "./group.js";
+import { MemoryShares } from "./memory-shares.js";
 
-/** A group can be evicted this long after its last search. One that did not fit is retried after the same delay. */
+/** Any search can evict a group this long after its last search. One that did not fit is retried after the same delay. */
 const IDLE_MS = 60_000;
 /** How many groups that did not fit are remembered. */
 const REMEMBERED_GROUPS_MAX = 4_096;
@@ -48,6 +49,7 @@ export class VectorCache {
   /** The groups that were never searched, and the others in the order of their last search. */
   readonly #unsearched = new Set<Group>();
   readonly #searched = new Set<Group>();
+  readonly #shares = new MemoryShares();
   /** The names of groups that did not fit or were evicted, with the time from which a search may load them again. */
   readonly #loadableAtMs = new BoundedMap<string, number>(REMEMBERED_GROUPS_MAX);
   #limitBytes: number;
@@ -82,7 +84,7 @@ export class VectorCache {
     const group =
       this.#existing(name, source) ??
       ((this.#loadableAtMs.get(name) ?? nowMs) <= nowMs ? this.#add(name, source) : undefined);
-    if (group !== undefined && this.#markSearched(group, nowMs)) return group;
+    if (group !== undefined && this.#markSearched(group, source.slice.principal, nowMs)) return group;
     this.#rowScanMs = nowMs;
     this.counters.rowScans++;
     return undefined;
@@ -101,11 +103,11 @@ export class VectorCache {
   checkCenter(group: Group, source: GroupSource): void {
     const sample = group.sampleIfOffCenter();
     if (sample === undefined) return;
-    const wasSearched = this.#searched.has(group);
     this.drop(group);
     const next = this.#add(group.name, source)!;
     next.centerOn(sample);
-    if (wasSearched) this.#markSearched(next, this.#options.clock.monotonicMs());
+    if (group.principal !== undefined)
+      this.#markSearched(next, group.principal, this.#options.clock.monotonicMs());
     else this.#reserve(next, 0);
   }
 
@@ -123,6 +125,7 @@ export class VectorCache {
     this.#groups.delete(group.name);
     this.#searched.delete(group);
     this.#unsearched.delete(group);
+    this.#shares.remove(group);
     this.due.delete(group);
     if (group.index.partition.length === 0) this.wholeIndexDrops++;
     this.usedBytes -= group.countedBytes;
@@ -137,11 +140,12 @@ export class VectorCache {
   }
 
   /** Returns false if the group does not fit. */
-  #markSearched(group: Group, nowMs: number): boolean {
+  #markSearched(group: Group, principal: string, nowMs: number): boolean {
     group.searchedMs = nowMs;
     this.#unsearched.delete(group);
     this.#searched.delete(group);
     this.#searched.add(group);
+    this.#shares.assign(group, principal);
     return this.#reserve(group, 0);
   }
 
@@ -200,14 +204,18 @@ export class VectorCache {
 
   #reserve(group: Group, moreBytes: number): boolean {
     if (group.isDropped) return false;
-    this.usedBytes += group.bytes - group.countedBytes;
-    group.countedBytes = group.bytes;
+    const grownBytes = group.bytes - group.countedBytes;
+    this.usedBytes += grownBytes;
+    group.countedBytes += grownBytes;
+    this.#shares.resize(group, grownBytes);
     const limitBytes = this.#limitBytes * (group.isLoading ? LOAD_PART : 1);
     while (this.usedBytes + moreBytes > limitBytes) {
       const nowMs = this.#options.clock.monotonicMs();
       const isIdle = ({ searchedMs }: Group): boolean => searchedMs + IDLE_MS <= nowMs;
       const [oldest] = this.#unsearched.size > 0 ? this.#unsearched : this.#searched;
-      const evicted = isIdle(oldest!) && !isIdle(group) ? oldest! : group;
+      let evicted = group;
+      if (!isIdle(group))
+        evicted = isIdle(oldest!) ? oldest! : (this.#shares.toEvictFor(group, moreBytes) ?? group);
       this.#loadableAtMs.set(evicted.name, isIdle(evicted) ? nowMs : nowMs + IDLE_MS);
       this.drop(evicted);
       if (evicted === group) return false;

@@ -8,6 +8,7 @@ const ROWS = "database/replica/global-indexes.ts";
 const QUANTIZER = "database/vectors/quantizer.ts";
 const GROUP = "database/vectors/group.ts";
 const CACHE = "database/vectors/vector-cache.ts";
+const SHARES = "database/vectors/memory-shares.ts";
 const READ = "database/vectors/candidates-read.ts";
 const SEARCH = "database/vectors/search.ts";
 const OPERATION = "database/operations/items/search-vectors.ts";
@@ -119,7 +120,18 @@ export const VECTOR_MUTANTS: readonly Mutant[] = [
     "groups grow beyond the memory limit",
     patch(CACHE, "this.usedBytes + moreBytes > limitBytes", "false"),
   ),
-  mutant("V10", "a search evicts groups that are in use", patch(CACHE, "isIdle(oldest!) && ")),
+  mutant("V10", "a search evicts groups that are in use", patch(CACHE, "isIdle(oldest!)", "true")),
+  mutant(
+    "V10",
+    "a principal keeps all the memory that it searches",
+    patch(SHARES, "largest.bytes > own.bytes + moreBytes", "false"),
+  ),
+  mutant(
+    "V10",
+    "a principal takes memory from one that holds less",
+    patch(SHARES, "share.bytes > largest.bytes", "share !== own"),
+    patch(SHARES, "largest.bytes > own.bytes + moreBytes", "largest !== own"),
+  ),
   mutant(
     "V11",
     "an index is loaded only when it is searched",
