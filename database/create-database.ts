@@ -18,7 +18,7 @@ import type { Scheduler } from "../core/scheduler.js";
 import type { CachedPartitions, LocalPartitions } from "../replication/local-partitions.js";
 import type { PartitionRouter } from "../replication/partitions.js";
 import { Freshness } from "../replication/system-group/freshness.js";
-import { requireRoom } from "../replication/system-group/system-group.js";
+import { requireRoom, TENANT_BYTES_MAX } from "../replication/system-group/system-group.js";
 import {
   createBackupServices,
   type BackupDependencies,
@@ -48,6 +48,7 @@ import type { IndexMode } from "./tables/indexes-tag.js";
 import type { TableCatalog } from "./tables/table-catalog.js";
 import { NO_METER, type TableMeter } from "./tables/table-meter.js";
 import { TableStatistics } from "./tables/table-statistics.js";
+import { requireShare } from "./tenant-share.js";
 import { TrafficSampler } from "./traffic/traffic-sampler.js";
 import { Transactions, type TransactionsOptions } from "./transactions/transactions.js";
 import { checkConstraints } from "./validation/constraint-check.js";
@@ -338,7 +339,7 @@ class Coordinator implements DatabaseWithJobs {
       services = { ...services, tables };
     }
     if (operation.effect === "definition" && operation.removes?.(request) !== true)
-      requireRoom(this.backup.group, context.tenant !== undefined);
+      this.#requireRoom(context);
     const { generation } = this.#services.tables;
     try {
       return await operation.run(request, context, services);
@@ -346,5 +347,14 @@ class Coordinator implements DatabaseWithJobs {
       if (!(await wasCatalogStale(error, context, services.tables, generation))) throw error;
       return await operation.run(request, context, services);
     }
+  }
+
+  /** Throws LimitExceededException if the caller may add nothing more to the system group (W13, W14). */
+  #requireRoom({ tenant }: RequestContext): void {
+    const { group } = this.backup;
+    requireRoom(group, tenant !== undefined);
+    if (tenant === undefined) return;
+    const held = this.#services.tables.usageOf(tenant).bytes;
+    requireShare("bytes of definitions", { held, free: TENANT_BYTES_MAX - group.bytes });
   }
 }

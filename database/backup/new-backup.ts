@@ -5,6 +5,7 @@ import type { SystemGroup } from "../../replication/system-group/system-group.js
 import { transact } from "../../replication/system-group/transact.js";
 import type { ReferenceTime } from "../reference-time.js";
 import { forBackup, type TableDefinition } from "../tables/table-definition.js";
+import { requireShare } from "../tenant-share.js";
 import type { Archiver } from "./archive/archiver.js";
 import type { PartitionChanges } from "./partition-changes.js";
 import type { Archives } from "./records/archives.js";
@@ -14,7 +15,7 @@ import { putBackup, type Backups } from "./records/backups.js";
 /** Concurrent requests may exceed it. DeleteTable's backups do not count, because nobody can delete them to make room. */
 const BACKUPS_MAX = 10_000;
 
-export interface NewBackup extends Pick<BackupRecord, "request" | "name" | "origin"> {
+export interface NewBackup extends Pick<BackupRecord, "request" | "name" | "origin" | "tenant"> {
   /** If absent, the backup never expires. */
   readonly lifetimeMs?: number;
 }
@@ -80,11 +81,7 @@ export function startBackup(
   return transact(group, limit, async () => {
     const known = backups.byRequest(wanted.request);
     if (known === undefined) {
-      const counted = backups.all().filter(({ backup }) => backup.origin !== "deletedTable");
-      if (wanted.origin !== "deletedTable" && counted.length >= BACKUPS_MAX) {
-        const message = `Subscriber limit exceeded: There is a limit of ${BACKUPS_MAX} backups`;
-        throw new CoveyError("LimitExceededException", message);
-      }
+      if (wanted.origin !== "deletedTable") requireRoom(backups, wanted);
     } else if (known.backup.state !== "creating" || known.backup.tableUuid !== table.uuid) {
       return known.backup;
     }
@@ -93,4 +90,15 @@ export function startBackup(
     const second = await archiver.pinNow(pinNameOf(backup), table, [putBackup(backup, known?.version ?? 0)]);
     return second === undefined ? undefined : backup;
   });
+}
+
+function requireRoom(backups: Backups, { tenant }: NewBackup): void {
+  const counted = backups.all().filter(({ backup }) => backup.origin !== "deletedTable");
+  const free = BACKUPS_MAX - counted.length;
+  if (free <= 0) {
+    const message = `Subscriber limit exceeded: There is a limit of ${BACKUPS_MAX} backups`;
+    throw new CoveyError("LimitExceededException", message);
+  }
+  if (tenant !== undefined)
+    requireShare("backups", { held: counted.filter(({ backup }) => backup.tenant === tenant).length, free });
 }

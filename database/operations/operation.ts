@@ -32,6 +32,7 @@ export type Tables = Pick<
   | "usable"
   | "described"
   | "names"
+  | "usageOf"
   | "refresh"
   | "create"
   | "creation"

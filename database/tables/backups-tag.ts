@@ -28,6 +28,11 @@ export function backupScheduleOf({ tags }: TableDefinition, defaults: BackupSche
   return tag === undefined ? defaults : { ...defaults, ...parseBackupsTag(tag.Value) };
 }
 
+/** Returns the user or role whose share the table's scheduled backups use (W14): the one that set the tag, or else its creator. */
+export function scheduleTenantOf({ tags, scheduledBy, createdBy }: TableDefinition): string | undefined {
+  return tags.some(({ Key }) => Key === BACKUPS_TAG) ? (scheduledBy ?? createdBy) : createdBy;
+}
+
 function durationMs(text: string): number {
   return parseInt(text) * UNIT_MS[text.at(-1)!]!;
 }

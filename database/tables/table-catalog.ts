@@ -152,6 +152,15 @@ export class TableCatalog implements TableLookup {
     return [...this.#byId.values()];
   }
 
+  /** Returns the number of tables that a user or role has created, and the size of their records. */
+  usageOf(tenant: string): { readonly count: number; readonly bytes: number } {
+    const own = [...this.#byName.values()].filter(({ table }) => table.createdBy === tenant);
+    return {
+      count: own.length,
+      bytes: own.reduce((sum, entry) => sum + this.#encoded.get(entry)!.length, 0),
+    };
+  }
+
   /** Returns the deleted tables whose rows have not been swept yet. */
   deleted(): readonly DeletedTable[] {
     const unclosed = [...this.#byName.values()].flatMap(({ table }) => unclosedTable(table) ?? []);

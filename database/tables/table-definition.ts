@@ -61,6 +61,8 @@ export interface TableDefinition {
   /** The UUID that DescribeTable returns as TableId. */
   readonly uuid: string;
   readonly createdAtMs: number;
+  /** The ARN of the user or role whose share the table uses (W14). Absent for the administrator, and before release 0.3.0. */
+  readonly createdBy?: string;
   /** Starts at 1 and increases with every change. */
   readonly revision: number;
   /** Set by DeleteTable. The record is removed once every partition has closed the table. */
@@ -100,6 +102,8 @@ export interface TableDefinition {
   /** Present while point-in-time recovery is on. Its window is `days` long, and starts no earlier than second `since`. */
   readonly recovery?: { readonly days: number; readonly since: number };
   readonly tags: readonly Tag[];
+  /** The user or role that last set the tag `covey:backups` with TagResource. */
+  readonly scheduledBy?: string | undefined;
   /** The table's policy is keyed by TABLE_POLICY, and each stream's policy by its label. */
   readonly policies?: Readonly<Record<string, ResourcePolicy>>;
 }

@@ -119,6 +119,7 @@ const propertiesSchema = z.looseObject({
   name: z.string(),
   uuid: z.string(),
   createdAtMs: z.number(),
+  createdBy: z.string().exactOptional(),
   revision: z.number(),
   deletedAtMs: optionalNumber,
   isLoading: z.boolean().exactOptional(),
@@ -141,6 +142,7 @@ const propertiesSchema = z.looseObject({
     .exactOptional(),
   recovery: z.looseObject({ days: z.number(), since: z.number() }).exactOptional(),
   tags: z.array(z.looseObject({ Key: z.string(), Value: z.string() })),
+  scheduledBy: z.string().optional(),
   policies: z.record(z.string(), z.looseObject({ json: z.string(), revisionId: z.string() })).exactOptional(),
 });
 export const tableSchema = propertiesSchema.extend({ id: z.number() });

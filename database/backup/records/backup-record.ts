@@ -26,6 +26,8 @@ export const summarySchema = z.looseObject({
   name: z.string(),
   /** `deletedTable` (from DeleteTable) and `lastPoint` (another cluster's window) are SYSTEM backups, the others USER backups. */
   origin: z.enum(["user", "schedule", "deletedTable", "lastPoint"]),
+  /** The ARN of the user or role whose share the backup uses (W14). */
+  tenant: z.string().optional(),
   tableName: z.string(),
   tableUuid: z.string(),
   expiresAtMs: z.number().exactOptional(),

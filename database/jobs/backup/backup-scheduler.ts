@@ -4,7 +4,7 @@
  * task make one backup between them.
  */
 import { requestHash, startBackup, type NewBackup } from "../../backup/new-backup.js";
-import { backupScheduleOf, type BackupSchedule } from "../../tables/backups-tag.js";
+import { backupScheduleOf, scheduleTenantOf, type BackupSchedule } from "../../tables/backups-tag.js";
 import { statusOf, type TableDefinition } from "../../tables/table-definition.js";
 import { tableTask, type Attempt, type Job, type TableTask } from "../runner/job.js";
 import type { BackupJobContext } from "./backup-task.js";
@@ -59,6 +59,6 @@ export class BackupScheduler implements Job<TableTask> {
       .some(({ backup }) => backup.tableUuid === table.uuid && backup.origin === "schedule");
     if (isBusy) return undefined;
     const name = `scheduled-${new Date(periodMs).toISOString().replace(/[-:]|\.\d+/g, "")}`;
-    return { request, name, origin: "schedule", lifetimeMs: retentionMs };
+    return { request, name, origin: "schedule", tenant: scheduleTenantOf(table), lifetimeMs: retentionMs };
   }
 }

@@ -37,7 +37,8 @@ export const createBackup: Operation<{ readonly TableName: string; readonly Back
     const table = activeTable(TableName, services);
     await beforeDeadline(context, services, (signal) => services.backup.stores.requireEverywhere(signal));
     const request = requestHash("user", context.operationId || services.newUuid(), TableName, name);
-    const backup = await startBackup(services.backup, table, { request, name, origin: "user" });
+    const wanted = { request, name, origin: "user", tenant: context.tenant } as const;
+    const backup = await startBackup(services.backup, table, wanted);
     return jsonResponse({ BackupDetails: backupDetails(services.config, backup) });
   },
 };

@@ -102,7 +102,7 @@ export const importTable: Operation<ImportTableRequest> = {
       isRepeatOf: ({ tableName }) => tableName === request.TableCreationParameters.TableName,
       ...startedBy(context, this.name, request),
       prepare: async () => {
-        const table = await newTable(request.TableCreationParameters, services);
+        const table = await newTable(request.TableCreationParameters, context, services);
         const creation = tables.creation({ ...table, isLoading: true });
         const digests = digestsOf(await allowedFiles(request.S3BucketSource, context, services));
         const target = {

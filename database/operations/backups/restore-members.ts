@@ -64,7 +64,7 @@ export async function startRestore(
       const source = await find(id);
       checkOverrides(source.definition, request);
       await beforeDeadline(context, services, (signal) => backup.stores.requireEverywhere(signal));
-      const defined = await newTable(creationRequest(source.definition, request), services);
+      const defined = await newTable(creationRequest(source.definition, request), context, services);
       refuseTakenName(name, services);
       table = { ...defined, isLoading: true, restoredFrom: source.origin };
       const creation = tables.creation(table);

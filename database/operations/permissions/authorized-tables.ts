@@ -59,6 +59,10 @@ export class AuthorizedTables implements Tables {
     return this.#checked().names();
   }
 
+  usageOf(tenant: string): ReturnType<Tables["usageOf"]> {
+    return this.#tables.usageOf(tenant);
+  }
+
   refresh(): Promise<void> {
     return this.#tables.refresh();
   }

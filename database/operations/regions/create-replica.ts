@@ -105,6 +105,7 @@ export const createReplica: Operation<CreateReplicaRequest> = {
         ...(tag && { Tags: [tag] }),
         ...(isEncrypted && { SSESpecification: { Enabled: true } }),
       },
+      context,
       services,
     );
     const recovered = services.lastRecovery();

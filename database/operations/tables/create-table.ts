@@ -15,6 +15,7 @@ import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import * as tableMembers from "../../validation/table-members.js";
 import { checkedKeys, type TableKeys, type TableSpec } from "../../validation/table-spec.js";
+import { requireShare } from "../../tenant-share.js";
 import { checkTags, type TagInput } from "../../validation/tags.js";
 import { withFirstStream } from "../../validation/stream-specification.js";
 import { checkVectorIndexes } from "../../validation/vector-spec.js";
@@ -74,7 +75,7 @@ export const createTable: Operation<CreateTableRequest> = {
   },
 
   async run(request, context, services) {
-    const table = await newTable(request, services);
+    const table = await newTable(request, context, services);
     await createWhenFree(table, context, services);
     const asked = askedThroughput(request);
     return jsonResponse({
@@ -84,7 +85,11 @@ export const createTable: Operation<CreateTableRequest> = {
 };
 
 /** Checks a request and returns the table's definition, without creating the table. Throws CoveyError. */
-export async function newTable(request: CreateTableRequest, services: Services): Promise<TableProperties> {
+export async function newTable(
+  request: CreateTableRequest,
+  { tenant }: RequestContext,
+  services: Services,
+): Promise<TableProperties> {
   const mode = request.BillingMode ?? "PROVISIONED";
   checkBilling(mode, request.ProvisionedThroughput);
   checkOnDemand(undefined, request.OnDemandThroughput ?? {}, mode, { isNew: true });
@@ -102,14 +107,17 @@ export async function newTable(request: CreateTableRequest, services: Services):
   // Validate the name again, because the shape check accepts any ARN. Policies would mistake a name that contains a
   // slash for an index or stream.
   if (!VALID_NAME.test(name)) throw validationError(`Invalid table name in ARN: ${name}`);
-  if ((await services.tables.names()).length >= TABLES_MAX) {
+  const free = TABLES_MAX - (await services.tables.names()).length;
+  if (free <= 0) {
     throw new CoveyError(
       "LimitExceededException",
       `Subscriber limit exceeded: There is a limit of ${TABLES_MAX} tables per subscriber`,
     );
   }
+  if (tenant !== undefined) requireShare("tables", { held: services.tables.usageOf(tenant).count, free });
   const policy = json && (await boundPolicy(json, services));
-  return definitionOf(request, { name, mode, keys, derived, tags, policy, services });
+  const table = definitionOf(request, { name, mode, keys, derived, tags, policy, services });
+  return tenant === undefined ? table : { ...table, createdBy: tenant };
 }
 
 /**

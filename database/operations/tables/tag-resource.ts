@@ -1,5 +1,6 @@
 import { validationError } from "../../../core/errors.js";
 import { emptyResponse } from "../../responses/json-bytes.js";
+import { BACKUPS_TAG } from "../../tables/backups-tag.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { checkTagCount, checkTags, type TagInput } from "../../validation/tags.js";
@@ -44,7 +45,7 @@ export const tagResource: Operation<TagResourceRequest> = {
         const keys = new Set(added.map((tag) => tag.Key));
         const tags = [...current.table.tags.filter((tag) => !keys.has(tag.Key)), ...added];
         checkTagCount(tags);
-        return { ...current.table, tags };
+        return { ...current.table, tags, ...(keys.has(BACKUPS_TAG) && { scheduledBy: context.tenant }) };
       },
       context,
     );
