@@ -34,7 +34,7 @@ export class VectorLoader implements Job {
   #wanted: readonly Omit<GroupSource, "view">[] = [];
   #generation: number | undefined;
   /** Everything but writes that decides which groups there should be, as of the last poll. */
-  #circumstances: readonly unknown[] = [];
+  #inputs: readonly unknown[] = [];
   #mayLackGroups = false;
 
   constructor(options: VectorLoaderOptions) {
@@ -66,11 +66,11 @@ export class VectorLoader implements Job {
   /** Has all groups checked again if a table or a replica has changed, or a group that should be there is gone. */
   #noticeChanges(): void {
     const { local, tables, vectors } = this.#options;
-    const before = this.#circumstances;
+    const before = this.#inputs;
     const now: unknown[] = [tables.generation, vectors.wholeIndexDrops];
     for (const { view } of local.localPartitions()) now.push(view, view.range.depth);
     if (now.length === before.length && now.every((one, i) => one === before[i])) return;
-    this.#circumstances = now;
+    this.#inputs = now;
     this.#mayLackGroups = true;
     for (const group of vectors.groups()) vectors.due.add(group);
   }
@@ -88,13 +88,13 @@ export class VectorLoader implements Job {
   /** The group stays due if this fails, or if something changes meanwhile. */
   async #update(group: Group, source: GroupSource, { step, deferFailure }: Attempt): Promise<void> {
     const { local, vectors } = this.#options;
-    const [{ lastChange }, circumstances] = [group, this.#circumstances];
+    const [{ lastChange }, inputs] = [group, this.#inputs];
     try {
       while (group.isBehind(lastChange)) await step(() => group.advance(source));
       // Drop small groups: each wastes most of a page, and reloading it takes only one read.
       if (source.index.partition.length > 0 && (group.codes?.count ?? 0) < BATCH_ROWS) vectors.drop(group);
       else await this.#slice.run(() => vectors.checkCenter(group, source));
-      if (group.lastChange === lastChange && this.#circumstances === circumstances) vectors.due.delete(group);
+      if (group.lastChange === lastChange && this.#inputs === inputs) vectors.due.delete(group);
     } catch (error) {
       if (error instanceof CoveyError) deferFailure(error);
       else if (error instanceof RangeError || error instanceof TypeError) {

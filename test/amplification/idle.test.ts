@@ -59,8 +59,8 @@ async function addTable(
   for (const [operation, input] of then) await cluster.insist(operation, { TableName, ...input });
 }
 
-/** Lets the cluster come to rest, and resolves to the calls of each function in the next `MINUTES`. */
-async function callsAtRest({ world }: SimulatedCluster): Promise<Map<string, number>> {
+/** Lets the cluster become idle, and resolves to the calls of each function in the next `MINUTES`. */
+async function idleCalls({ world }: SimulatedCluster): Promise<Map<string, number>> {
   await world.run(world.nowMs + 120_000);
   const session = new Session();
   session.connect();
@@ -90,9 +90,9 @@ it.each(Object.entries(KINDS))("an idle node does almost no work for a table wit
   const cluster = await startCluster({ nodeCount: 1, replicationFactor: 1, partitionCount: PARTITIONS }, 2);
   const add = (number: number) => cluster.world.within(200_000, addTable(cluster, `Table${number}`, kind));
   await add(0);
-  const before = await callsAtRest(cluster);
+  const before = await idleCalls(cluster);
   for (let i = 1; i <= MORE_TABLES; i++) await add(i);
-  const perTable = [...(await callsAtRest(cluster))]
+  const perTable = [...(await idleCalls(cluster))]
     .map(([name, calls]) => ({ name, calls: (calls - (before.get(name) ?? 0)) / MORE_TABLES / MINUTES }))
     .sort((a, b) => b.calls - a.calls);
   const worst = perTable.slice(0, 8).map(({ name, calls }) => `${calls.toFixed()} more calls of ${name}`);
