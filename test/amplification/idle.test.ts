@@ -1,21 +1,31 @@
 /**
  * Goal: definitions cost an idle node almost nothing, however many there are.
- * Method: V8 counts the product's function calls on an idle simulated node, with one table of a kind and with many.
+ * Method: V8 counts the product's function calls on an idle simulated node, with one definition of a kind and with many.
  */
 import { Session } from "node:inspector/promises";
 import { pathToFileURL } from "node:url";
 import { expect, it } from "vitest";
-import { startCluster, type SimulatedCluster } from "../simulator/cluster.js";
+import { IdentityCatalog } from "../../access/identities/identity-catalog.js";
+import { GlobalAdmin } from "../../database/global/global-admin.js";
+import { SimulatedCluster, startCluster } from "../simulator/cluster.js";
+import { World } from "../simulator/world/world.js";
+import { allow, policy } from "../support/policies.js";
 import { REPOSITORY } from "../support/repository.js";
 import { tableRequest } from "../support/tables.js";
 import { listOf, vectorIndex, vectorTable } from "../support/vectors.js";
 
-const PARTITIONS = 16;
-const MORE_TABLES = 30;
+const ONE_NODE = { nodeCount: 1, replicationFactor: 1, partitionCount: 16 };
+/** With this seed, the node has identities, and room for all groups of vectors. */
+const SEED = 2;
+const MORE_DEFINITIONS = 30;
 /** Long enough for the slowest jobs to poll. */
 const MINUTES = 10;
 /** In a minute. That lets jobs look at a table's definition when they poll, but not at each of its partitions. */
 const CALLS_PER_TABLE_MAX = 1_200;
+/** For a user, a group, a role and a policy together. That is too few to look at each of them once a second. */
+const CALLS_PER_IDENTITY_MAX = 200;
+/** For both regions together. Four jobs poll the table, and every minute each region reads all partitions to renew its watermark. */
+const CALLS_PER_GLOBAL_TABLE_MAX = 90_000;
 
 /** The members of CreateTable, and the requests that follow it. */
 type Kind = readonly [create: object, ...then: (readonly [operation: string, input: object])[]];
@@ -43,6 +53,10 @@ const KINDS: Record<string, Kind> = {
     {},
     ["UpdateContinuousBackups", { PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: true } }],
   ],
+  "a resource policy": [
+    { ResourcePolicy: policy({ ...allow("GetItem"), Principal: { AWS: "000000000000" } }) },
+  ],
+  "a backup schedule": [{ Tags: [{ Key: "covey:backups", Value: "1d" }] }],
   "a backup": [{}, ["CreateBackup", { BackupName: "backup" }]],
 };
 
@@ -85,20 +99,82 @@ async function idleCalls({ world }: SimulatedCluster): Promise<Map<string, numbe
   }
 }
 
-it.each(Object.entries(KINDS))("an idle node does almost no work for a table with %s", async (_, kind) => {
-  // With this seed, the node has room for all groups of vectors.
-  const cluster = await startCluster({ nodeCount: 1, replicationFactor: 1, partitionCount: PARTITIONS }, 2);
-  const add = (number: number) => cluster.world.within(200_000, addTable(cluster, `Table${number}`, kind));
-  await add(0);
+/** Expects each further definition that `add` makes to cost fewer than `callsMax` calls in a minute. */
+async function expectCheap(
+  cluster: SimulatedCluster,
+  add: (name: string) => Promise<unknown>,
+  callsMax: number,
+): Promise<void> {
+  await cluster.world.within(200_000, add("Name0"));
   const before = await idleCalls(cluster);
-  for (let i = 1; i <= MORE_TABLES; i++) await add(i);
-  const perTable = [...(await idleCalls(cluster))]
-    .map(([name, calls]) => ({ name, calls: (calls - (before.get(name) ?? 0)) / MORE_TABLES / MINUTES }))
+  for (let i = 1; i <= MORE_DEFINITIONS; i++) await cluster.world.within(200_000, add(`Name${i}`));
+  const each = [...(await idleCalls(cluster))]
+    .map(([name, calls]) => ({ name, calls: (calls - (before.get(name) ?? 0)) / MORE_DEFINITIONS / MINUTES }))
     .sort((a, b) => b.calls - a.calls);
-  const worst = perTable.slice(0, 8).map(({ name, calls }) => `${calls.toFixed()} more calls of ${name}`);
+  const worst = each.slice(0, 8).map(({ name, calls }) => `${calls.toFixed()} more calls of ${name}`);
   expect(before.size).toBeGreaterThan(100);
   expect(
-    perTable.reduce((sum, { calls }) => sum + calls, 0),
+    each.reduce((sum, { calls }) => sum + calls, 0),
     worst.join("\n"),
-  ).toBeLessThan(CALLS_PER_TABLE_MAX);
+  ).toBeLessThan(callsMax);
+}
+
+it.each(Object.entries(KINDS))("an idle node does almost no work for a table with %s", async (_, kind) => {
+  const cluster = await startCluster(ONE_NODE, SEED);
+  await expectCheap(cluster, (name) => addTable(cluster, name, kind), CALLS_PER_TABLE_MAX);
+});
+
+it("an idle node does almost no work for users, groups, roles and policies", async () => {
+  const cluster = await startCluster(ONE_NODE, SEED);
+  const catalog = new IdentityCatalog(cluster.nodes[0]!.services.systemGroup);
+  const document = policy(allow("GetItem"));
+  const add = async (name: string): Promise<void> => {
+    const base = { name, path: "/", createdAtMs: 0, tags: [] };
+    const holder = { ...base, inlinePolicies: [{ name, document }], policyIds: [`p${name}`] };
+    const versions = [{ id: "v1", document, createdAtMs: 0 }];
+    for (const put of [
+      { ...base, kind: "Policy", id: `p${name}`, versions, defaultVersionId: "v1", versionsCreated: 1 },
+      { ...holder, kind: "Group", id: `g${name}` },
+      { ...holder, kind: "User", id: `u${name}`, groupIds: [`g${name}`], keys: [] },
+      { ...holder, kind: "Role", id: `r${name}`, trustPolicy: document, sessionSecondsMax: 3_600 },
+    ] as const)
+      await catalog.change(() => ({ put }));
+  };
+  await expectCheap(cluster, add, CALLS_PER_IDENTITY_MAX);
+});
+
+it("two idle regions do only their known work for a global table", async () => {
+  const world = new World(SEED);
+  const regions = ["east", "west"] as const;
+  const clusters = regions.map(
+    (region) => new SimulatedCluster(world, { ...ONE_NODE, region, prefix: region }),
+  );
+  for (const [i, cluster] of clusters.entries()) {
+    cluster.regionClient =
+      (clock) =>
+      async (_, { operation, body }) => {
+        const input = JSON.parse(Buffer.from(body).toString()) as object;
+        const { response, error } = await clusters[1 - i]!.send(world.random, operation, input);
+        await new Promise<void>((resolve) => clock.deliver(resolve));
+        if (response === undefined) throw error!;
+        return Buffer.from(JSON.stringify(response));
+      };
+    await cluster.start();
+  }
+  for (const [i, { nodes }] of clusters.entries()) {
+    const link = { region: regions[1 - i]!, clusterId: clusters[1 - i]!.newest.clusterId, urls: [] };
+    await world.within(
+      60_000,
+      nodes[0]!.call(({ database }) => new GlobalAdmin(database.regions).link(link)),
+    );
+  }
+  const [east, west] = clusters as [SimulatedCluster, SimulatedCluster];
+  const add = async (TableName: string): Promise<void> => {
+    await addTable(east, TableName, [
+      {},
+      ["UpdateTable", { ReplicaUpdates: [{ Create: { RegionName: "west" } }] }],
+    ]);
+    await west.insist("Scan", { TableName, ConsistentRead: true });
+  };
+  await expectCheap(east, add, CALLS_PER_GLOBAL_TABLE_MAX);
 });
