@@ -83,6 +83,15 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     patch(PIPELINE, "this.#overlay.clear();"),
   ),
   mutant(
+    "R6",
+    "a write that waits for its principal's time misses those that were applied meanwhile",
+    patch(
+      PIPELINE,
+      "for (const { stamp } of this.#admitted)",
+      "for (const { stamp } of this.#admitted.filter(() => this.#awaited.size === 0))",
+    ),
+  ),
+  mutant(
     "R10",
     "a write whose link broke is said to have failed",
     patch(

@@ -10,7 +10,7 @@ import { CoveyError } from "../../core/errors.js";
 import { nextBetween, type RandomBytes } from "../../core/random.js";
 import type { StartError } from "../../core/start-error.js";
 import { THIS_BUILD, type Build } from "../../core/version.js";
-import { Scheduler } from "../../core/scheduler.js";
+import { schedulerOf } from "./faults/long-steps.js";
 import type { DatabaseWithJobs } from "../../database/create-database.js";
 import type { RegionClient } from "../../database/global/links.js";
 import type { TableCatalog } from "../../database/tables/table-catalog.js";
@@ -367,7 +367,12 @@ export class SimulatedNode extends SimulatedProcess {
     const identity = await this.#openIdentity(clock, randomBytes);
     const secrets = cluster.secret && new ClusterSecrets([cluster.secret], randomBytes);
     const logger = this.#logger(clock);
-    const scheduler = new Scheduler(clock);
+    const scheduler = schedulerOf(
+      clock,
+      cluster.options.hasLongSteps === true
+        ? cluster.world.stream(`steps of ${this.name}, life ${this.life}`)
+        : undefined,
+    );
     let topology: Topology | undefined;
     const noticeTopology = (): void => {
       if (runtime.topology !== topology && !clock.stopped)

@@ -45,6 +45,8 @@ export interface ProcessOptions {
   readonly buggify?: boolean;
   /** The share of the time that background work gets while it yields to clients (S25). By default, it never yields. */
   readonly backgroundPercent?: number | undefined;
+  /** See `schedulerOf`. Defaults to false. */
+  readonly hasLongSteps?: boolean;
   readonly observer?: Observer;
 }
 

@@ -69,5 +69,6 @@ export function drawShape(random: Random): Shape {
       quorumReadAfterMs: chance(0.5) ? 20 : 500,
       ...windows,
     },
+    hasLongSteps: chance(0.25),
   };
 }

@@ -8,6 +8,7 @@ import { checkRepetition } from "../../checkers/exactly-once.js";
 import type { MonotonicReads } from "../../checkers/monotonic-reads.js";
 import { OwnWrites } from "../../checkers/own-writes.js";
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
+import { PRINCIPALS } from "../faults/long-steps.js";
 import { isVoter } from "../../../replication/consensus/quorum.js";
 import { unreadKeyPrefix, type ReplicaCluster } from "./replica-cluster.js";
 import type { History } from "../history.js";
@@ -163,12 +164,17 @@ export class RegisterClients implements Clients<ReplicaNode> {
   ): Promise<void> {
     const calledMs = this.#world.nowMs;
     const operationId = `op.${++this.#nextOperation}`;
+    const principal = PRINCIPALS[this.#nextOperation % PRINCIPALS.length]!;
     let attempts = 0;
     const send = async (to: ReplicaNode, sent: RegisterCommand): Promise<RequestOutcome> => {
       const retry = ++attempts > 1;
       const { server } = to;
       const end = await request(this.#world, to, (partitions) =>
-        partitions.write(partition, encodeCommand(sent), { operationId, retry }),
+        partitions.write(partition, encodeCommand(sent), {
+          operationId,
+          retry,
+          slice: to.scheduler.sliceOf(principal),
+        }),
       );
       if (end.kind === "ok" && sent.kind === "add")
         this.#ownWrites.acknowledged(server, sent.key, (decodeResult(end.result).before ?? 0) + sent.value);

@@ -4,7 +4,7 @@
  */
 import type { Background } from "../../../core/background.js";
 import { nextInteger, SeededRandom } from "../../../core/random.js";
-import { Scheduler } from "../../../core/scheduler.js";
+import type { Scheduler } from "../../../core/scheduler.js";
 import { CACHED_KEYS } from "../../../database/records/cached-keys.js";
 import { ReplicationDriver } from "../../../replication/replication-driver.js";
 import { SystemMachine } from "../../../replication/system-group/system-machine.js";
@@ -14,6 +14,7 @@ import { StoreOutdatedError } from "../../../storage/errors.js";
 import type { Replay } from "../../../storage/journal/journal.js";
 import { cacheBytesOf } from "../../support/cache-budgets.js";
 import { SimulatedProcess } from "../process.js";
+import { schedulerOf } from "../faults/long-steps.js";
 import { backgroundOf } from "../world/background.js";
 import type { SimulatedClock, Skew } from "../world/clock.js";
 import type { ReplicaCluster } from "./replica-cluster.js";
@@ -30,6 +31,7 @@ export class ReplicaNode extends SimulatedProcess {
   readonly storeId = this.identity.storeId;
   /** Schedules the background work of the latest start. */
   background!: Background;
+  scheduler!: Scheduler;
   readonly #cluster: ReplicaCluster;
   #driver: ReplicationDriver | undefined;
   #stores: PeerStoreTracker | undefined;
@@ -63,6 +65,10 @@ export class ReplicaNode extends SimulatedProcess {
   protected async boot(clock: SimulatedClock): Promise<void> {
     const { world, network, options, configurations } = this.#cluster;
     this.background = backgroundOf(clock, options.backgroundPercent);
+    this.scheduler = schedulerOf(
+      clock,
+      options.hasLongSteps === true ? world.stream(`steps of ${this.nodeId}, life ${this.life}`) : undefined,
+    );
     this.identity.begin();
     const budgetBytes = options.cacheBytes ?? cacheBytesOf(world.seed);
     const store = new CachedStore(this.disk.open(clock), { budgetBytes, layout: CACHED_KEYS });
@@ -93,7 +99,7 @@ export class ReplicaNode extends SimulatedProcess {
       store,
       clock,
       background: this.background,
-      scheduler: new Scheduler(clock),
+      scheduler: this.scheduler,
       random: new SeededRandom(nextInteger(this.random, 2 ** 32)),
       transport,
       settings: this.settings,
