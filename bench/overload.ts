@@ -34,8 +34,8 @@ const CONNECTIONS = {
   hotKey: 256,
   put: 256,
 };
-/** Enough connections that a request at a fixed rate rarely has to wait for one. */
-const FLOOD_CONNECTIONS = 2_400;
+/** A flood has this many connections for each multiple of the peak rate. Slow responses still lower the rate that it sends. */
+const FLOOD_CONNECTIONS = { 2: 2_400, 4: 7_200 };
 const QUIET = { load: "quiet", connections: 60, rate: 60 } as const;
 const WARM_UP_SECONDS = 15;
 
@@ -108,11 +108,15 @@ async function measureRow(
   console.log(
     `${run.load}, ${run.connections} connections alone: ${peak.toFixed(1)} a second${errorsOf(alone)}`,
   );
-  const floods = [2, 4].map((times) => ({ ...run, connections: FLOOD_CONNECTIONS, rate: times * peak }));
-  if (run.load === "put") await noisy.run({ ...floods[0]!, seconds: 0 });
+  const floods = Object.entries(FLOOD_CONNECTIONS).map(([times, connections]) => ({
+    ...run,
+    connections,
+    rate: Number(times) * peak,
+  }));
   // These teach the node to expect that the table's searches are cheap.
   if (run.load === "nearSearch") await noisy.run({ load: "cheapSearch", connections: 8, seconds: 3 });
   for (const together of run.load === "put" ? floods : [{ ...run, reconnects: true }]) {
+    if (together.rate !== undefined) await noisy.run({ ...together, seconds: 0 });
     cpuUs = await cluster.cpuMicroseconds();
     const beside = values["without-quiet"] ? [] : quiet.run({ ...QUIET, seconds });
     const [ofNoisy, ofQuiet] = await Promise.all([noisy.run(together), beside]);
@@ -131,11 +135,15 @@ async function measureRow(
     );
     if (together.rate === undefined) continue;
     const inTime = served.filter(({ latencyMs }) => latencyMs <= 1_000).length / seconds;
-    const refusalUs = (cpuUs - served.length * servedUs) / (ofNoisy.length - served.length);
+    const refused = ofNoisy.length - served.length;
+    // This is an upper bound, because a write costs more on thousands of connections than on a few.
+    if (refused > served.length / 4)
+      console.log(
+        `  a write took ${servedUs.toFixed(0)} µs of the nodes' CPU at the peak, which leaves ${((cpuUs - served.length * servedUs) / refused).toFixed(0)} µs for each refusal`,
+      );
     const after = (await quiet.run({ ...QUIET, seconds: 2 })).filter(({ dueMs }) => dueMs >= 1_000);
     console.log(
       `  sent ${(ofNoisy.length / seconds / peak).toFixed(1)} times the peak rate; ${percent(inTime / peak)} of it served within a second; ` +
-        `the nodes' CPU beyond ${servedUs.toFixed(0)} µs for each write is ${refusalUs.toFixed(0)} µs for each refusal; ` +
         `1 to 2 s afterwards, the quiet tenant's median is ${ms(median(latencies(after)))}`,
     );
   }

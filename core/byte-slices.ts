@@ -10,10 +10,18 @@ export async function forEachSlice(
   slice: TimeSlice,
   visit: (bytes: Uint8Array) => Promise<void> | void,
 ): Promise<void> {
+  let left = SLICE_BYTES;
   for (const piece of pieces)
-    for (let at = 0; at < piece.length; at += SLICE_BYTES) {
-      while (!slice.canBegin) await new Promise<void>((resolve) => slice.whenCanBegin(resolve));
-      const visiting = slice.begin(() => visit(piece.subarray(at, at + SLICE_BYTES)));
+    for (let at = 0; at < piece.length;) {
+      // Wait even if time is left. Otherwise responses would be built faster than they are sent, and fill the memory.
+      while (left === 0 || !slice.canBegin) {
+        await new Promise<void>((resolve) => slice.whenCanBegin(resolve));
+        left = SLICE_BYTES;
+      }
+      const bytes = piece.subarray(at, at + left);
+      at += bytes.length;
+      left -= bytes.length;
+      const visiting = slice.begin(() => visit(bytes));
       if (visiting !== undefined) await visiting;
     }
 }

@@ -19,7 +19,7 @@ const OWN_PREFIX = "covey:";
 
 export const SLICE_MS = 3;
 /** The slice of a principal that yields to a lighter one. */
-export const YIELDING_SLICE_MS = 0.5;
+export const YIELDING_SLICE_MS = 1;
 /** Once others have used this much of a turn, a principal waits for the next one. */
 export const TURN_MS = 20;
 /** Recent use of time decays with this time constant. A principal counts as present for as long after its last step. */

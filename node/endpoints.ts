@@ -16,6 +16,7 @@ import { NodeLoad } from "./composition/node-load.js";
 import type { NodeStatus } from "./composition/node-status.js";
 import { BackupAdmin } from "./composition/backup-admin.js";
 import type { ClusterServices } from "./runtime/cluster-services.js";
+import { coreContention } from "./core-contention.js";
 import { createClusterService } from "./grpc/cluster-service.js";
 import { createDatabaseService } from "./grpc/database-service.js";
 import { GrpcIntake } from "./grpc/grpc-intake.js";
@@ -92,6 +93,7 @@ export class Endpoints {
     this.#admission = new Admission({
       clock: options.clock,
       costMax: options.config.admissionCostMax,
+      contention: coreContention(options.clock),
     });
     registerAdmissionMetrics(options.metrics.registry, this.#admission);
     this.#arrivals = new Arrivals(options.clock);

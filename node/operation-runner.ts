@@ -15,7 +15,7 @@ import { firstTableOf } from "../database/operations/request-tables.js";
 import type { RawInput } from "../database/operations/traits.js";
 import { tableNameOf } from "../database/validation/table-name.js";
 import type { Session } from "../replication/partitions.js";
-import type { Admission, Ticket } from "./admission/admission.js";
+import type { Admission, Backlog, Ticket } from "./admission/admission.js";
 import type { Overloaded } from "./admission/refusals.js";
 import type { RequestAttempt } from "./attempt.js";
 import type { Logger } from "./logging.js";
@@ -59,6 +59,8 @@ export interface OperationRequest extends RequestAttempt {
   readonly signedRegion?: string | undefined;
   readonly selectsReplica?: boolean | undefined;
   readonly trace: TracePart | undefined;
+  /** Called if the request must wait for admission. */
+  readonly onWait?: (backlog: Backlog) => void;
 }
 
 /** Longer than any valid ARN. Admission keeps table names in memory before they are validated. */
@@ -162,9 +164,24 @@ export class OperationRunner {
       return Promise.reject(throttled(`${this.#protocol} requests to this node`));
     const slice = scheduler.sliceOf(ownerOf(request.auth));
     const ticket = this.#ticketFor(request, slice);
-    return ticket.tryToStart()
-      ? this.#execute(request, slice, ticket, false)
-      : this.#whenAdmitted(ticket, request, () => this.#execute(request, slice, ticket, true));
+    if (ticket.tryToStart()) return this.#execute(request, slice, ticket, false);
+    request.onWait?.(ticket.backlog);
+    return this.#whenAdmitted(ticket, request, () => this.#execute(request, slice, ticket, true));
+  }
+
+  /**
+   * Queues a request that has been neither verified nor parsed. Calls `handle` once: with the error if the request is refused,
+   * and otherwise at a moment when `run` would start it.
+   */
+  waitUnparsed(
+    { queue, table, slice }: Backlog,
+    arrivedMs: number,
+    isClientGone: () => boolean,
+    handle: (refusal?: Overloaded) => void,
+  ): void {
+    const startByMs = arrivedMs + this.#options.requestTimeoutMs * START_PART;
+    const start = (): void => slice.begin(handle);
+    queue.wait({ table, slice, parsedBytes: 0, startByMs, isClientGone, start, refuse: handle });
   }
 
   async #execute(
@@ -256,7 +273,7 @@ export class OperationRunner {
         },
         (error) => {
           endWait();
-          if (!request.isClientGone()) this.#warn(request, error);
+          if (!request.isClientGone()) this.warn(request, error);
           reject(error);
         },
       ),
@@ -264,7 +281,10 @@ export class OperationRunner {
   }
 
   /** Tells the operator who is being throttled, which the metrics do not. */
-  #warn({ auth, operation, arrivedMs }: Unparsed, { table }: Overloaded): void {
+  warn(
+    { auth, operation, arrivedMs }: Pick<Unparsed, "auth" | "operation" | "arrivedMs">,
+    { table }: Overloaded,
+  ): void {
     const principal = ownerOf(auth);
     if (arrivedMs < (this.#warnedMs.get(principal) ?? -Infinity) + WARN_EVERY_MS) return;
     this.#warnedMs.set(principal, arrivedMs);

@@ -4,7 +4,7 @@ import type { BenchCluster } from "./bench-cluster.js";
 
 /** Creates a user with one inline policy, and returns its access key. Rejects if a call fails. */
 export async function createUser(
-  { connection, httpAddresses }: BenchCluster,
+  { connection, httpAddresses }: Pick<BenchCluster, "connection" | "httpAddresses">,
   UserName: string,
   policy: object,
 ): Promise<Credentials> {

@@ -7,7 +7,7 @@
  */
 import { BoundedMap } from "../../core/bounded-map.js";
 import type { Clock } from "../../core/clock.js";
-import { FairQueue, type Slot, type Waiter, type QueueStats } from "./fair-queue.js";
+import { FairQueue, type Slot, type Waiter, type QueueStats, type RestAfter } from "./fair-queue.js";
 import type { Overloaded } from "./refusals.js";
 
 /** A request costs 1 per item, plus the bytes that it sends or reads divided by this. A full page costs about 256. */
@@ -22,11 +22,24 @@ const LEARNING_RATE = 1 / 16;
 const ESTIMATES_MAX = 4_096;
 /** Principals without requests in flight are forgotten once there are this many. */
 const PRINCIPALS_KEPT = 10_000;
+/**
+ * Most of a large request's work is outside of its steps: in the store's threads, the garbage collector and other nodes. So
+ * if the machine is short of CPU and the node also serves small requests, a principal with a backlog of large ones pauses
+ * after each one. The pause is up to this many times the request's duration, and no longer than `REST_MS_MAX`.
+ */
+const REST_FACTOR = 4;
+const REST_MS_MAX = 4_000;
+/** The pause reaches its full length once waiting for a core makes work take this many times longer. */
+const CONTENTION_FULL = 1.2;
+/** The node counts as serving small requests for this long after one. */
+const SMALL_MS = 1_000;
 
 export interface AdmissionOptions {
   readonly clock: Clock;
   /** The bound on the cost in flight, for each queue of a principal that does not yield. */
   readonly costMax: number;
+  /** Returns how many times longer work takes because the thread waits for a core. Defaults to 1. */
+  readonly contention?: () => number;
 }
 
 /** What is known about a request before it is parsed. */
@@ -67,6 +80,8 @@ export class Admission {
   readonly stats: QueueStats = { waiting: 0, waited: 0, waitedMs: 0, throttled: 0, abandoned: 0 };
   readonly #options: AdmissionOptions;
   readonly #principals = new Map<string, Principal>();
+  /** When the last request that is not large arrived. */
+  #lastSmallMs = -Infinity;
 
   constructor(options: AdmissionOptions) {
     this.#options = options;
@@ -84,6 +99,7 @@ export class Admission {
         (estimate = { bytes: request.resultBytesMax() / itemCount, isMeasured: false, ms: 0 }),
       );
     const isLarge = costOf(request, estimate) - itemCount >= LARGE_COST;
+    if (!isLarge) this.#lastSmallMs = request.arrivedMs;
     return new Ticket(
       isLarge ? large : request.isRead ? reads : writes,
       request,
@@ -106,6 +122,13 @@ export class Admission {
     );
   }
 
+  readonly #restAfter: RestAfter = (durationMs) => {
+    const { clock, contention = (): number => 1 } = this.#options;
+    if (clock.monotonicMs() - this.#lastSmallMs >= SMALL_MS) return 0;
+    const part = Math.min(1, (contention() - 1) / (CONTENTION_FULL - 1));
+    return Math.min(durationMs * REST_FACTOR * part, REST_MS_MAX);
+  };
+
   #principal(name: string): Principal {
     let principal = this.#principals.get(name);
     if (principal === undefined) {
@@ -113,9 +136,17 @@ export class Admission {
         for (const [other, { reads, writes, large, unparsed }] of this.#principals)
           if (reads.isIdle && writes.isIdle && large.isIdle && unparsed.isIdle)
             this.#principals.delete(other);
-      const queue = (): FairQueue => new FairQueue(this.#options.clock, this.#options.costMax, this.stats);
+      const { clock, costMax } = this.#options;
+      const queue = (restAfter?: RestAfter): FairQueue =>
+        new FairQueue(clock, costMax, this.stats, restAfter);
       const estimates = new BoundedMap<string, Map<string, Estimate>>(ESTIMATES_MAX);
-      principal = { reads: queue(), writes: queue(), large: queue(), unparsed: queue(), estimates };
+      principal = {
+        reads: queue(),
+        writes: queue(),
+        large: queue(this.#restAfter),
+        unparsed: queue(this.#restAfter),
+        estimates,
+      };
       this.#principals.set(name, principal);
     }
     return principal;
@@ -127,6 +158,11 @@ type Sized = UnparsedRequest & Pick<AdmissionRequest, "table" | "itemCount">;
 function costOf({ itemCount, requestBytes }: Sized, { bytes, ms }: Estimate): number {
   const ofBytes = (requestBytes + itemCount * bytes) / BYTES_PER_COST;
   return itemCount + Math.floor(Math.max(ofBytes, (itemCount * ms) / MS_PER_COST));
+}
+
+/** Where a request has had to wait. A later request that looks the same can wait there without being parsed. */
+export interface Backlog extends Pick<Waiter, "table" | "slice"> {
+  readonly queue: Pick<FairQueue, "isLong" | "wait">;
 }
 
 /** One request's way through a queue. Once it has started, call `finish` exactly once. */
@@ -144,6 +180,10 @@ export class Ticket {
     this.#parsedBytes = parsedBytes;
   }
 
+  get backlog(): Backlog {
+    return { queue: this.#queue, table: this.#request.table, slice: this.#request.slice };
+  }
+
   /** Returns true if the request has started. Otherwise call `wait`. */
   tryToStart(): boolean {
     const request = this.#request;
@@ -157,7 +197,7 @@ export class Ticket {
    * `refuse`, nothing has been done for the request.
    */
   wait(start: () => void, refuse: (error: Overloaded) => void): void {
-    const { table, slice, startByMs, isClientGone } = this.#request;
+    const { table, slice, arrivedMs, startByMs, isClientGone } = this.#request;
     this.#queue.wait({
       table,
       slice,
@@ -165,8 +205,8 @@ export class Ticket {
       isClientGone,
       parsedBytes: this.#parsedBytes,
       refuse,
-      start: (nowMs) => {
-        this.#slot = this.#queue.take(costOf(this.#request, this.#estimate), nowMs);
+      start: () => {
+        this.#slot = this.#queue.take(costOf(this.#request, this.#estimate), arrivedMs);
         start();
       },
     });

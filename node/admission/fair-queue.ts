@@ -7,7 +7,7 @@ import type { TimeSlice } from "../../core/scheduler.js";
 import { Overloaded, Refusals } from "./refusals.js";
 
 /** A request is throttled on arrival if it would wait longer than this, at the rate at which its queue has been moving. */
-const WAIT_MS_MAX = 250;
+const WAIT_MS_MAX = 500;
 /** That rate is measured over at least this long. */
 const RATE_MS = 400;
 /** This many requests may wait however slowly they move, so that all 50 connections of an AWS SDK are served. */
@@ -23,8 +23,10 @@ const STALL_MS = 250;
 /** Finished requests are subtracted once they add up to this cost, or as soon as others wait. */
 const FINISHED_COST_MAX = 8;
 /** The bound on the cost in flight while the principal yields to a lighter one, who would wait behind its backlog. */
-const YIELDING_COST_MAX = 32;
+const YIELDING_COST_MAX = 64;
 const TICK_MS = 25;
+/** About what it takes to send a refusal, which happens outside of any step. Hundreds can be due at once. */
+const REFUSAL_MS = 0.05;
 
 export interface Waiter {
   /** The request's first table, or "" if it has none. */
@@ -36,8 +38,8 @@ export interface Waiter {
   /** Returns true if the client has disconnected or canceled the request. */
   readonly isClientGone: () => boolean;
   readonly slice: TimeSlice;
-  /** Must call `take`. */
-  readonly start: (nowMs: number) => void;
+  /** Should call `take`. During this call, `hasRoomFor` ignores the other waiting requests. */
+  readonly start: () => void;
   readonly refuse: (error: Overloaded) => void;
 }
 
@@ -45,7 +47,11 @@ export interface Waiter {
 export interface Slot {
   readonly cost: number;
   readonly generation: number;
+  readonly startedMs: number;
 }
+
+/** Returns how long a request that took `durationMs` keeps its slot after its end, while others wait for it. */
+export type RestAfter = (durationMs: number) => number;
 
 /** Totals over all queues of a node. */
 export interface QueueStats {
@@ -78,6 +84,7 @@ export class FairQueue {
   readonly #clock: Clock;
   readonly #costMax: number;
   readonly #stats: QueueStats;
+  readonly #restAfter: RestAfter | undefined;
   /** By table. The first has the next turn. Invariant: no queue is empty. */
   readonly #queues = new Map<string, Queue>();
   readonly #refusals = new Refusals();
@@ -89,15 +96,18 @@ export class FairQueue {
   #isSettling = false;
   #isTicking = false;
   #awaitsTime = false;
+  /** The time, while a waiting request is being started. */
+  #startingMs: number | undefined;
   /** Increases after a stall. Slots of earlier generations no longer count. */
   #generation = 0;
   #progressMs = 0;
   #lastCost = 0;
 
-  constructor(clock: Clock, costMax: number, stats: QueueStats) {
+  constructor(clock: Clock, costMax: number, stats: QueueStats, restAfter?: RestAfter) {
     this.#clock = clock;
     this.#costMax = costMax;
     this.#stats = stats;
+    this.#restAfter = restAfter;
   }
 
   get isIdle(): boolean {
@@ -106,14 +116,24 @@ export class FairQueue {
 
   /** While there is any room, a request of any cost may start. */
   hasRoomFor(slice: TimeSlice): boolean {
-    return this.#waiting === 0 && this.#cost < this.#boundOf(slice) && slice.canBegin;
+    return (
+      (this.#waiting === 0 || this.#startingMs !== undefined) &&
+      this.#cost < this.#boundOf(slice) &&
+      slice.canBegin
+    );
   }
 
-  take(cost: number, nowMs: number): Slot {
+  /** Whether more requests wait for the table than the connections of one SDK can send. */
+  isLong(table: string): boolean {
+    return (this.#queues.get(table)?.requests.length ?? 0) >= WAITING_MIN;
+  }
+
+  take(cost: number, arrivedMs: number): Slot {
+    const nowMs = this.#startingMs ?? arrivedMs;
     this.#cost += cost;
     this.#lastCost = cost;
     this.#progressMs = nowMs;
-    return { cost, generation: this.#generation };
+    return { cost, generation: this.#generation, startedMs: nowMs };
   }
 
   /**
@@ -121,6 +141,16 @@ export class FairQueue {
    * their responses could fill one turn.
    */
   release(slot: Slot): void {
+    if (this.#restAfter === undefined || this.#waiting === 0 || slot.generation !== this.#generation)
+      return this.#free(slot);
+    const nowMs = this.#clock.monotonicMs();
+    const restMs = this.#restAfter(nowMs - slot.startedMs);
+    if (restMs < 1) return this.#free(slot);
+    this.#progressMs = nowMs + restMs;
+    this.#clock.after(restMs, () => this.#free(slot));
+  }
+
+  #free(slot: Slot): void {
     if (slot.generation !== this.#generation) return;
     this.#finishedCost += slot.cost;
     if (this.#waiting > 0 || this.#finishedCost >= FINISHED_COST_MAX) this.#settleSoon();
@@ -142,8 +172,12 @@ export class FairQueue {
     const queue = this.#queues.get(table) ?? { table, requests: [], sinceMs: nowMs, started: 0 };
     if (this.#isFull(queue, nowMs)) {
       this.#stats.throttled++;
-      const { refuse } = waiter;
-      this.#refusals.add(() => refuse(errorOf(queue)), nowMs);
+      const { slice, refuse } = waiter;
+      const send = (): void => {
+        slice.spend(REFUSAL_MS);
+        refuse(errorOf(queue));
+      };
+      this.#refusals.add(() => void slice.run(send), nowMs);
     } else {
       this.#queues.set(table, queue);
       this.#count(waiter, 1);
@@ -203,30 +237,29 @@ export class FairQueue {
     this.#isSettling = false;
     this.#cost -= this.#finishedCost;
     this.#finishedCost = 0;
-    this.#progressMs = this.#clock.monotonicMs();
-    this.#startWaiting(this.#progressMs);
-    this.#refusals.send(this.#progressMs);
+    const nowMs = (this.#progressMs = this.#clock.monotonicMs());
+    this.#startWaiting(nowMs);
+    this.#refusals.send(nowMs);
   };
 
   #startWaiting(nowMs: number): void {
     // A queue that is put back goes to the end of the map, where this loop reaches it again.
     for (const [table, queue] of this.#queues) {
       const { slice } = queue.requests[0]!.waiter;
-      const bound = this.#boundOf(slice);
-      if (this.#cost >= bound) return;
+      if (this.#cost >= this.#boundOf(slice)) return;
       if (!slice.canBegin) return this.#startWithTime(slice);
       this.#queues.delete(table);
       const request = this.#next(queue, nowMs);
       if (request === undefined) continue;
       queue.requests.shift();
       queue.started++;
-      // While the bound is small, others need the time more than the client needs its refusals.
-      this.#refusals.allow(bound / this.#costMax);
       if (queue.requests.length > 0) this.#queues.set(table, queue);
       this.#count(request.waiter, -1);
       this.#stats.waited++;
       this.#stats.waitedMs += nowMs - request.sinceMs;
-      request.waiter.start(nowMs);
+      this.#startingMs = nowMs;
+      request.waiter.start();
+      this.#startingMs = undefined;
     }
   }
 

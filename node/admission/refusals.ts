@@ -5,7 +5,7 @@
  */
 import { CoveyError } from "../../core/errors.js";
 
-/** A token bucket for refusals: its rate per millisecond, to which `allow` adds, and its size. */
+/** A token bucket for refusals: its rate per millisecond, and its size. */
 const PER_MS = 0.25;
 const BURST = 64;
 /** Beyond these limits, a refusal is sent whatever the rate. */
@@ -41,11 +41,6 @@ export class Refusals {
   add(refuse: () => void, nowMs: number): void {
     this.#delayed.push({ dueMs: nowMs + DELAY_MS_MAX, refuse });
     this.send(nowMs);
-  }
-
-  /** Allows `count` more refusals, which may be a fraction. */
-  allow(count: number): void {
-    this.#allowed += count;
   }
 
   send(nowMs: number): void {

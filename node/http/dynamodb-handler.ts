@@ -17,7 +17,8 @@ import { CoveyError } from "../../core/errors.js";
 import type { TracePart } from "../../core/request-trace.js";
 import type { Scheduler, TimeSlice } from "../../core/scheduler.js";
 import { ALL_REGIONS_PATH, type Database } from "../../database/database.js";
-import type { Admission } from "../admission/admission.js";
+import type { Admission, Backlog } from "../admission/admission.js";
+import type { Overloaded } from "../admission/refusals.js";
 import type { Logger } from "../logging.js";
 import { holdResponse } from "../memory/held-response.js";
 import type { MemoryAccount } from "../memory/memory-account.js";
@@ -96,11 +97,21 @@ export interface Post {
   readonly connection: Connection;
   /** Absent on the DynamoDB port. */
   readonly port?: OtherPort | undefined;
+  /** The raw body, if it has arrived already. */
+  readonly body?: Buffer;
   /**
    * Reads the raw body and charges its length to `memory`. Throws or rejects with RequestTooLarge or RequestAborted, or
    * with a throttling error if `memory` is full. Nothing stays charged after an error.
    */
   readonly readBody: (memory: MemoryShare) => Buffer | Promise<Buffer>;
+}
+
+/** The last request of a connection that had to wait for admission. */
+interface LastWait {
+  readonly backlog: Backlog;
+  readonly target: string | undefined;
+  /** The start of its Authorization header, up to the end of the key id. */
+  readonly key: string;
 }
 
 /** The handler's state for one request. */
@@ -136,6 +147,7 @@ export class DynamoDbHandler {
   readonly #runner: OperationRunner;
   /** Reads and hashes large bodies. Until then their principal is not known, and one that they name may be forged. */
   readonly #uploads: TimeSlice;
+  readonly #lastWaits = new WeakMap<Connection, LastWait>();
   #draining = false;
 
   constructor(options: HandlerOptions) {
@@ -207,7 +219,34 @@ export class DynamoDbHandler {
    * Resolves to the response, or to `undefined` if the client has disconnected. The caller must release the response's
    * `heldBytes`.
    */
-  async post(post: Post): Promise<Reply | undefined> {
+  post(post: Post): Promise<Reply | undefined> {
+    const backlog = this.#options.admission.stats.waiting > 0 ? this.#backlogFor(post) : undefined;
+    if (backlog === undefined) return this.#post(post);
+    const arrivedMs = this.#options.arrivedMs();
+    const isClientGone = (): boolean => post.connection.writable === false;
+    return new Promise((resolve) =>
+      this.#runner.waitUnparsed(backlog, arrivedMs, isClientGone, (refusal) =>
+        resolve(this.#post(post, arrivedMs, refusal)),
+      ),
+    );
+  }
+
+  /**
+   * Returns the long queue that a small request will probably end up in. It then waits there as bytes, because thousands of
+   * parsed requests make every garbage collection slow. Only a connection that has had a verified request with the same key
+   * gets there, so a forged key id takes nothing from its owner.
+   */
+  #backlogFor({ connection, headers, body }: Post): Backlog | undefined {
+    const last = this.#lastWaits.get(connection);
+    if (last === undefined || body === undefined || body.length > SMALL_BODY_BYTES) return undefined;
+    const { queue, table } = last.backlog;
+    const isAlike =
+      headers.target === last.target && keyOf(headers) === last.key && body.includes(`"${table}"`);
+    return isAlike && queue.isLong(table) ? last.backlog : undefined;
+  }
+
+  /** The other arguments are for a request that has waited unparsed. */
+  async #post(post: Post, arrivedMs = Infinity, throttling?: Overloaded): Promise<Reply | undefined> {
     const { headers } = post;
     const target = this.#targetOf(headers);
     const requestId = this.#requestIds.next();
@@ -220,7 +259,7 @@ export class DynamoDbHandler {
       input: undefined,
       requestId,
       arrivedMs: 0,
-      startMs: this.#options.clock.monotonicMs(),
+      startMs: Math.min(arrivedMs, this.#options.clock.monotonicMs()),
       trace: this.#options.tracer?.begin(target?.operation ?? "unknown", requestId, headers.traceparent),
     };
     const recorder = target?.recorder ?? this.#targets.unknown;
@@ -244,7 +283,7 @@ export class DynamoDbHandler {
       const read = post.readBody(requests);
       let body = read instanceof Promise ? await read : read;
       bytesTaken = body.length;
-      exchange.arrivedMs = this.#options.arrivedMs();
+      exchange.arrivedMs = Math.min(arrivedMs, this.#options.arrivedMs());
       const signed =
         claim !== undefined && body.length > SLICE_BYTES ? await hashInSlices(body, this.#uploads) : body;
       exchange.auth = head && gate.admit(head, claim, signed);
@@ -253,6 +292,10 @@ export class DynamoDbHandler {
       const attempt = this.#begin(exchange);
       exchange.attempt = attempt instanceof Promise ? await attempt : attempt;
       if (attempt instanceof Promise && exchange.auth?.renew() === false) throw authRevoked();
+      if (throttling !== undefined) {
+        if (post.connection.writable !== false) this.#runner.warn(exchange, throttling);
+        throw throttling;
+      }
       const cpuBudget = exchange.auth?.cpuBudget;
       if (headers.contentEncoding !== undefined) {
         if (cpuBudget?.admitDecoding() === false) throw cpuBudgetExhausted();
@@ -380,6 +423,12 @@ export class DynamoDbHandler {
       signedRegion: target.concernsReplica && headers.replica !== "local" ? signedRegion(headers) : undefined,
       selectsReplica: target.concernsReplica && (headers.replica === "signed" || ALL_REGIONS.test(url)),
       trace: exchange.trace,
+      onWait: (backlog) =>
+        this.#lastWaits.set(exchange.post.connection, {
+          backlog,
+          target: headers.target,
+          key: keyOf(headers),
+        }),
     });
     return this.#maybeCompressed(headers, contentType, target.hasResponseBody ? body : NO_BODY);
   }
@@ -485,6 +534,10 @@ export class DynamoDbHandler {
     if (this.#draining && !more.includes("Connection")) more.push(...CLOSE);
     return { ...response, headers: more };
   }
+}
+
+function keyOf({ authorization = "" }: RequestHeaders): string {
+  return authorization.slice(0, authorization.indexOf("/"));
 }
 
 function unknownTarget({ target }: RequestHeaders): CoveyError {

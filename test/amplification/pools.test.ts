@@ -88,19 +88,21 @@ const FILLED: Record<string, readonly [limit: string, start: () => Take | Promis
   "the memory for vectors": ["vectorMemoryBytes", vectors],
 };
 
-/** Pools whose shares need sockets or load to show, by the file under test/node that tests them. */
+/** Pools whose shares need sockets or load to show, by the file that tests them. */
 const TESTED_ELSEWHERE: Record<string, readonly string[]> = {
-  "admission/admission.test.ts": ["admissionCostMax"],
-  "memory/bounded-reads.test.ts": ["node/memory/bounded-reads.ts"],
-  "security/gate/cpu-budget.test.ts": ["node/security/cpu-budget.ts"],
-  "security/gate/fair-memory.test.ts": [
+  "node/admission/admission.test.ts": ["admissionCostMax"],
+  "node/memory/bounded-reads.test.ts": ["node/memory/bounded-reads.ts"],
+  "node/security/gate/cpu-budget.test.ts": ["node/security/cpu-budget.ts"],
+  "node/security/gate/fair-memory.test.ts": [
     "memoryBytesMax",
     "node/memory/memory-share.ts",
     "node/grpc/pipeline-service.ts",
   ],
-  "security/gate/floods.test.ts": ["httpConnectionsMax"],
-  "security/gate/grpc-floods.test.ts": ["grpcConnectionsMax"],
-  "security/gate/large-bodies.test.ts": ["node/operation-runner.ts"],
+  "node/security/gate/floods.test.ts": ["httpConnectionsMax"],
+  "node/security/gate/grpc-floods.test.ts": ["grpcConnectionsMax"],
+  "node/security/gate/large-bodies.test.ts": ["node/operation-runner.ts"],
+  "replication/context/time-slices.test.ts": ["replication/partition/write-pipeline.ts"],
+  "database/vectors/memory-shares.test.ts": ["database/vectors/group-rows.ts"],
 };
 
 /** The other limits, by the reason why they have no shares. */
@@ -135,8 +137,6 @@ const WITHOUT_SHARES: Record<string, readonly string[]> = {
   "a request holds it only while it runs, and admission limits each principal's running requests": [
     "requestsInFlightMax",
     "database/jobs/bulk/bulk-job-driver.ts",
-    "database/vectors/group-rows.ts",
-    "replication/partition/write-pipeline.ts",
     "replication/requests/client-requests.ts",
     "replication/requests/forwarding.ts",
     "replication/system-group/transact.ts",
@@ -168,9 +168,9 @@ it("every limit has shares, or a reason to have none", () => {
   const filled = new Set(Object.values(FILLED).map(([limit]) => limit));
   const listed = [...filled, ...Object.values({ ...TESTED_ELSEWHERE, ...WITHOUT_SHARES }).flat()];
   expect(found.sort(), "give a new limit shares and a test, or list its reason above").toEqual(listed.sort());
-  expect(
-    Object.keys(TESTED_ELSEWHERE).filter((file) => !existsSync(`${REPOSITORY}test/node/${file}`)),
-  ).toEqual([]);
+  expect(Object.keys(TESTED_ELSEWHERE).filter((file) => !existsSync(`${REPOSITORY}test/${file}`))).toEqual(
+    [],
+  );
 });
 
 it.each(Object.entries(FILLED))(

@@ -168,6 +168,7 @@ export class FastConnection {
       headers,
       url: "/",
       connection: this.#socket,
+      body,
       readBody: (memory) => {
         memory.take(body.length);
         return body;

@@ -4,6 +4,8 @@ import { tableIdOfItemKey } from "../../../database/records/record-key.js";
 import { PAGE_BYTES } from "../../../database/vectors/code-memory.js";
 import { SingleNode } from "../../support/single-node.js";
 import { fillGroup, searchesInMemory } from "../../support/vector-tenants.js";
+import { Scheduler } from "../../../core/scheduler.js";
+import type { GroupSource } from "../../../database/vectors/group-rows.js";
 
 /** Nine groups of one page fit, beside their overhead and the query's page. */
 const PAGES = 11;
@@ -70,4 +72,15 @@ it("groups count only against the principal that searched them last", async () =
   for (let i = 2; i < 9; i++) await searchesInMemory(node, "mallory", `alice${i}`);
   expect(await node.searchAll("bob", 2)).toBe(2);
   expect([node.heldBy("alice").length, node.heldBy("mallory").length]).toEqual([2, 5]);
+});
+
+it("a principal whose batches of rows do not end leaves some for another", async () => {
+  const node = new SingleNode({ partitionCount: 1 });
+  const scheduler = new Scheduler(node.clock);
+  const read = (principal: string, getMany: () => Promise<[]>): Promise<unknown> => {
+    const source = { view: { getMany }, slice: scheduler.sliceOf(principal) } as unknown as GroupSource;
+    return node.vectors.rows.get(source, [], () => undefined);
+  };
+  for (let i = 0; i < 100; i++) void read("mallory", () => new Promise(() => undefined));
+  expect(await read("alice", () => Promise.resolve([]))).toEqual([]);
 });

@@ -27,7 +27,8 @@ type Sent = Partial<AdmissionRequest> & {
 class Server {
   readonly clock = new ManualClock();
   readonly scheduler = new Scheduler(this.clock);
-  readonly admission = new Admission({ clock: this.clock, costMax: 256 });
+  readonly admission = new Admission({ clock: this.clock, costMax: 256, contention: () => this.contention });
+  contention = 1;
   /** First come, first served. */
   readonly #running: { leftMs: number; charge: (ms: number) => void; finish: () => void }[] = [];
 
@@ -132,9 +133,9 @@ describe("admission control with a single client", () => {
     },
   );
 
-  it("rejects excess requests promptly under overload, but slows down clients that retry immediately", async () => {
+  it("rejects excess requests promptly under mild overload, but slows down clients that retry immediately", async () => {
     const server = new Server();
-    await server.run(2_000, () => server.sendMany(2));
+    await server.run(4_000, (ms) => server.sendMany(ms % 5 === 0 ? 2 : 1));
     const lastTurn = server.sendMany(10);
     await server.run(1);
     expect(throttled(lastTurn).length).toBeGreaterThan(5);
@@ -233,7 +234,7 @@ describe("admission control while one principal floods the node", () => {
     expect(served(ofNoisy).length).toBeGreaterThan(2_800);
     await server.run(100);
     expect(throttled(ofQuiet)).toEqual([]);
-    expect(slowestMs(ofQuiet.slice(50))).toBeLessThan(40);
+    expect(slowestMs(ofQuiet.slice(50))).toBeLessThan(80);
   });
 
   it("starts a request for another of its tables before the backlog of the flooded one", async () => {
@@ -261,6 +262,23 @@ describe("admission control while one principal floods the node", () => {
     server.sendMany(1_000);
     expect(started(server.sendMany(1, { operation: "GetItem", isRead: true }))).toBe(1);
   });
+
+  it.each([
+    ["a machine with spare cores", 1, true, 10],
+    ["a busy machine without small requests", 2, false, 10],
+    ["a busy machine with small requests", 2, true, 2],
+  ])(
+    "pauses between its large requests only if that helps small ones (%s)",
+    async (_, contention, hasSmall, count) => {
+      const server = new Server();
+      server.contention = contention;
+      const scans = server.sendMany(20, { ...SCAN, resultBytes: MEGABYTE, workMs: 100 });
+      await server.run(1_050, (ms) => {
+        if (hasSmall && ms % 50 === 0) server.send({ owner: "quiet", workMs: 0 });
+      });
+      expect(served(scans)).toHaveLength(count);
+    },
+  );
 
   it("keeps the full bound if requests are slow but take little CPU, as with a slow disk", async () => {
     const server = new Server();

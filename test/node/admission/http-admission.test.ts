@@ -1,5 +1,5 @@
 /** Admission on a real port with a real gate (S23). The admission's own clock moves only when the test says so. */
-import { expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { Credentials } from "../../../core/signature.js";
 import { Scheduler } from "../../../core/scheduler.js";
 import { Admission } from "../../../node/admission/admission.js";
@@ -134,4 +134,94 @@ it("an overloaded node queues a large request before parsing its body", async ()
   await expect.poll(() => admission.stats.waiting, LONG_WAIT).toBe(before + 1);
   release();
   expect((await client.respond()).text).toContain("SerializationException");
+});
+
+describe("a small request on a connection whose last one had to wait", () => {
+  const NOT_JSON = '{"TableName":"hot"';
+
+  /** Returns a connection on which the hog has been throttled. */
+  async function throttledConnection() {
+    const node = await overloaded();
+    const client = await node.send(node.request(node.hog));
+    expect((await client.respond()).text).toContain("ThrottlingException");
+    const errorOf = async (who: Credentials, body: string, on = client): Promise<string | undefined> => {
+      on.write(getItem(node.world, who, body));
+      return /#(\w+)/.exec((await on.respond()).text)?.[1];
+    };
+    return { ...node, errorOf };
+  }
+
+  it("is throttled without being parsed, unless it has another key or table", async () => {
+    const { world, hog, errorOf } = await throttledConnection();
+    expect(await errorOf(hog, NOT_JSON)).toBe("ThrottlingException");
+    expect(await errorOf(world.alice, NOT_JSON)).toBe("SerializationException");
+    expect(await errorOf(hog, NOT_JSON.replace("hot", "cold"))).toBe("SerializationException");
+  });
+
+  it("still needs a valid signature, and a forged key id on another connection does not enter the queue", async () => {
+    const { hog, endpoint, admission, errorOf } = await throttledConnection();
+    const forged = { ...hog, secretAccessKey: "forged" };
+    const { throttled } = admission.stats;
+    expect(await errorOf(forged, NOT_JSON, await RawClient.connect(endpoint.port))).toBe(
+      "InvalidSignatureException",
+    );
+    expect(admission.stats.throttled).toBe(throttled);
+    expect(await errorOf(forged, NOT_JSON)).toBe("InvalidSignatureException");
+  });
+});
+
+it("requests that wait unparsed start in their turn, without waiting a second time", async () => {
+  const world = new TestGate();
+  const clock = new ManualClock();
+  const admission = new Admission({ clock, costMax: 1 });
+  const limits = {
+    httpConnectionsMax: 1_000,
+    httpHeadersTimeoutMs: 20_000,
+    httpReceiveTimeoutMs: 20_000,
+    httpKeepAliveTimeoutMs: 20_000,
+  };
+  const endpoint = await new Endpoint({
+    admission,
+    scheduler: new Scheduler(clock),
+    arrivedMs: () => clock.nowMs,
+    limits,
+  }).start();
+  onTestFinished(() => endpoint.stop());
+  const clients = await Promise.all(
+    Array.from({ length: 2 * WAITING }, () => RawClient.connect(endpoint.port)),
+  );
+  const parse = vi.spyOn(JSON, "parse");
+  onTestFinished(() => parse.mockRestore());
+  const parsedWhileHeld: number[] = [];
+  for (let round = 0; round < 2; round++) {
+    const { promise: held, resolve: release } = deferred();
+    endpoint.database.respond = () => held.then(() => ({}));
+    parse.mockClear();
+    for (const client of clients) client.write(getItem(world, world.alice, '{"TableName":"hot"}'));
+    await expect.poll(() => admission.stats.waiting, LONG_WAIT).toBe(clients.length - 1);
+    parsedWhileHeld.push(parse.mock.calls.filter(([text]) => text.includes("hot")).length);
+    release();
+    for (const client of clients) expect((await client.respond()).status).toBe(200);
+  }
+  expect(parsedWhileHeld[0]).toBe(clients.length);
+  // Besides those that make the queue long, one request runs, and one connection did not wait in the first round.
+  expect(parsedWhileHeld[1]).toBeLessThanOrEqual(WAITING + 2);
+  expect(admission.stats.waited).toBeLessThanOrEqual(2 * clients.length);
+});
+
+it("a large body is not read while uploads have no time", async () => {
+  const world = new TestGate();
+  const clock = new ManualClock();
+  const scheduler = new Scheduler(clock);
+  const endpoint = await new Endpoint({ scheduler, limits: { requestBytesMax: 2_000_000 } }).start();
+  onTestFinished(() => endpoint.stop());
+  scheduler.ownSlice("uploads").spend(1_000);
+  const [large, small] = await Promise.all([1, 2].map(() => RawClient.connect(endpoint.port)));
+  large!.write(getItem(world, world.alice, LARGE));
+  await expect.poll(() => endpoint.memory.requests.bytes, LONG_WAIT).toBeGreaterThan(64 * 1024);
+  small!.write(getItem(world, world.alice, "{}"));
+  expect((await small!.respond()).status).toBe(200);
+  expect(endpoint.memory.requests.bytes).toBeLessThan(256 * 1024);
+  clock.advance(1_000);
+  await expect.poll(() => endpoint.database.calls.length, LONG_WAIT).toBe(2);
 });

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { administratorKey } from "../../../access/secret/administrator.js";
 import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
@@ -18,6 +18,8 @@ import { TlsAcceptor } from "../../../node/tls/tls-acceptor.js";
 import { needs } from "../../harness/requirements.js";
 import { SteppedClock } from "../http/stepped-clock.js";
 import { operatorFiles, SILENT, temporaryFile, tlsOf } from "./fixture.js";
+import { Scheduler, TimeSlice } from "../../../core/scheduler.js";
+import { ManualClock } from "../../support/manual-clock.js";
 
 const [OLD, NEW] = [new ClusterSecret(), new ClusterSecret()];
 
@@ -128,4 +130,22 @@ it("a running gRPC client picks up a changed CA file, and reports an error if th
 it("the gRPC client rejects a server certificate that does not match the expected host name", async () => {
   const call = await grpcCaller(OLD, { ca: authorityCertificates([OLD]), serverName: "other.example" });
   expect(await call()).toMatch(/does not match certificate/);
+});
+
+it("handshakes wait until they have time, and each one uses some", async () => {
+  const clock = new ManualClock();
+  const scheduler = new Scheduler(clock);
+  const spend = vi.spyOn(TimeSlice.prototype, "spend");
+  const nextTurn = vi.spyOn(TimeSlice.prototype, "nextTurn");
+  onTestFinished(() => void vi.restoreAllMocks());
+  const signer = await serve(tlsOf(new ClusterSecrets([OLD]), { scheduler }));
+  scheduler.ownSlice("http/1.1 handshakes").spend(1_000);
+  const response = signer(
+    Connection.of({ clusterSecretFile: fileWith(OLD.toLine()) }, { COVEY_TLS: "true" }),
+  );
+  await expect.poll(() => nextTurn.mock.calls.length, { timeout: 10_000 }).toBe(1);
+  expect(spend).toHaveBeenCalledTimes(1);
+  clock.advance(1_000);
+  await response;
+  expect(spend).toHaveBeenCalledTimes(2);
 });

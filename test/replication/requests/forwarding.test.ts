@@ -1,18 +1,19 @@
 import { describe, expect, it } from "vitest";
 import { CoveyError } from "../../../core/errors.js";
 import { Scheduler } from "../../../core/scheduler.js";
+import type { PartitionReplica } from "../../../replication/partition/partition-replica.js";
 import { ManualClock } from "../../support/manual-clock.js";
 import type { Forward, ForwardReply, PeerMessage } from "../../../replication/messages.js";
 import type { AttemptResult, Request } from "../../../replication/partition/request.js";
 import { Forwarding, replyOf } from "../../../replication/requests/forwarding.js";
 import { writeRequest } from "../partition/write-request.js";
 
-/** A node without replicas, which forwards every request. */
+/** A node that has no replicas, unless it is given one. */
 class Asking {
   readonly forwarding: Forwarding;
-  readonly #sent: PeerMessage[] = [];
+  readonly sent: PeerMessage[] = [];
 
-  constructor({ forwardsMax = 10, boot = 1 } = {}) {
+  constructor({ forwardsMax = 10, boot = 1, replica = undefined as object | undefined } = {}) {
     this.forwarding = new Forwarding({
       self: "a",
       boot,
@@ -20,12 +21,12 @@ class Asking {
       scheduler: new Scheduler(new ManualClock()),
       arrivals: { earliestMs: () => 0 },
       transport: {
-        send: (_, message) => this.#sent.push(message),
+        send: (_, message) => this.sent.push(message),
         isLinked: () => true,
         waitingBytes: () => 0,
       },
       settings: { forwardsMax },
-      replicaOf: () => undefined,
+      replicaOf: () => replica as PartitionReplica | undefined,
       fail: (error) => expect.unreachable(String(error)),
     });
   }
@@ -34,7 +35,7 @@ class Asking {
     const ends: AttemptResult[] = [];
     const request = writeRequest(Uint8Array.of(1), { operation, deadlineMs });
     this.forwarding.tryAt(to, request, (end) => ends.push(end));
-    return { forward: this.#sent.at(-1) as Forward, ends };
+    return { forward: this.sent.at(-1) as Forward, ends };
   }
 }
 
@@ -119,6 +120,28 @@ describe("a request forwarded to another node", () => {
 });
 
 describe("the requests that a node forwards to other nodes", () => {
+  it.each(["alice", undefined])(
+    "name their principal (%s), and count the time that they took there",
+    (principal) => {
+      const slice = new Scheduler(new ManualClock()).sliceOf(principal);
+      const served: string[] = [];
+      const serve: PartitionReplica["serve"] = (request, settle) => {
+        served.push(request.slice.principal);
+        request.slice.spend(12.5);
+        settle({ kind: "done", result: new Uint8Array() });
+      };
+      const [coordinator, leader] = [
+        new Asking(),
+        new Asking({ replica: { serve, declined() {}, consensus: {} } }),
+      ];
+      coordinator.forwarding.tryAt("b", writeRequest(Uint8Array.of(1), { slice }), () => undefined);
+      expect(coordinator.sent[0]).toMatchObject({ principal });
+      leader.forwarding.receive("a", coordinator.sent[0] as Forward);
+      coordinator.forwarding.onReply("b", leader.sent[0] as ForwardReply);
+      expect([served, slice.usedMs]).toEqual([[slice.principal], 12.5]);
+    },
+  );
+
   it("are limited in how many can be in flight", () => {
     const node = new Asking({ forwardsMax: 2 });
     node.ask("read");
