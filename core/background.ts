@@ -42,6 +42,11 @@ export interface BackgroundStats {
 /** Runs `work` as one step of background work, and returns its result. */
 export type Step = <T>(work: () => Promise<T>) => Promise<T>;
 
+interface TimedStep {
+  readonly kind: string;
+  readonly ms: number;
+}
+
 interface Waiter {
   readonly sinceMs: number;
   readonly start: () => void;
@@ -60,6 +65,9 @@ export class Background {
   #restUntilMs = -Infinity;
   #isScheduled = false;
   #cancelTimer: (() => void) | undefined;
+  /** The step that began last, until it ends. */
+  #latest: { readonly kind: string; readonly startMs: number } | undefined;
+  #longest: TimedStep | undefined;
 
   constructor(options: BackgroundOptions) {
     this.#options = options;
@@ -120,7 +128,13 @@ export class Background {
         signal?.removeEventListener("abort", start);
         stats.steps++;
         stats.waitedMs += clock.monotonicMs() - waiter.sinceMs;
-        resolve(this.isYielding && signal?.aborted !== true ? this.#measure() : () => undefined);
+        const end = this.isYielding && signal?.aborted !== true ? this.#measure() : undefined;
+        this.#endLatest();
+        const step = (this.#latest = { kind, startMs: clock.monotonicMs() });
+        resolve(() => {
+          if (this.#latest === step) this.#endLatest();
+          end?.();
+        });
         this.#schedule();
       };
       const waiter = { sinceMs: clock.monotonicMs(), start };
@@ -129,6 +143,24 @@ export class Background {
       this.#waiting.add(waiter);
       this.#schedule();
     });
+  }
+
+  /**
+   * Returns the longest step that began since the last call. A step counts until it ends or the next one begins. That
+   * includes its waits, so it may only have been there while something else held the event loop.
+   */
+  takeLongest(): TimedStep | undefined {
+    this.#endLatest();
+    const longest = this.#longest;
+    this.#longest = undefined;
+    return longest;
+  }
+
+  #endLatest(): void {
+    if (this.#latest === undefined) return;
+    const ms = this.#options.clock.monotonicMs() - this.#latest.startMs;
+    if (ms > (this.#longest?.ms ?? 0)) this.#longest = { kind: this.#latest.kind, ms };
+    this.#latest = undefined;
   }
 
   /** Counts a step as running. Returns the function that ends it and starts the pause after it. */

@@ -11,6 +11,8 @@
  */
 import { BoundedMap } from "./bounded-map.js";
 import type { Clock } from "./clock.js";
+import type { PartitionId } from "./ids.js";
+import { StepTimes, type StepKind } from "./step-times.js";
 
 /** The principal of all clients whose signatures are not verified, and of requests from nodes that name none. */
 export const ANONYMOUS = "anonymous";
@@ -47,6 +49,8 @@ class Queue {
 /** What the scheduler knows about one principal. */
 class Group {
   readonly principal: string;
+  /** Shared by all groups of one kind. */
+  readonly times: StepTimes;
   /** Separate queues, so that a principal's GetItems and PutItems do not wait for its Scans. */
   readonly short = new Queue();
   readonly long = new Queue();
@@ -59,8 +63,9 @@ class Group {
   isYielding = false;
   isPaused = false;
 
-  constructor(principal: string) {
+  constructor(principal: string, times: StepTimes) {
     this.principal = principal;
+    this.times = times;
   }
 
   get sliceMs(): number {
@@ -76,10 +81,16 @@ class Group {
   }
 }
 
+function kindOf(principal: string): StepKind {
+  if (!principal.startsWith(OWN_PREFIX) || principal.endsWith("uploads")) return "request";
+  return principal.endsWith("handshakes") ? "handshakes" : "job";
+}
+
 /** One for each node. */
 export class Scheduler {
   /** For the node's own requests, such as those of its jobs. */
   readonly own: TimeSlice;
+  readonly times = { request: new StepTimes(), job: new StepTimes(), handshakes: new StepTimes() };
   readonly #runQueue: RunQueue;
   readonly #groups = new BoundedMap<string, Group>(PRINCIPALS_MAX);
 
@@ -91,7 +102,8 @@ export class Scheduler {
   /** Returns a new handle, for one request of a user or role. */
   sliceOf(principal: string = ANONYMOUS): TimeSlice {
     let group = this.#groups.get(principal);
-    if (group === undefined) this.#groups.set(principal, (group = new Group(principal)));
+    if (group === undefined)
+      this.#groups.set(principal, (group = new Group(principal, this.times[kindOf(principal)])));
     return new TimeSlice(this.#runQueue, group);
   }
 
@@ -108,6 +120,9 @@ export class Scheduler {
 export class TimeSlice {
   /** The time that the request's steps have taken so far, in milliseconds. Add the time on other nodes to it. */
   usedMs = 0;
+  /** These two only name the request if it holds the event loop. See `StepOwner`. */
+  operation: string | undefined;
+  partition: PartitionId | undefined;
   readonly #runQueue: RunQueue;
   readonly #group: Group;
 
@@ -207,6 +222,7 @@ class RunQueue {
 
   spend(slice: TimeSlice, group: Group, queue: Queue, ms: number, nowMs = this.#clock.monotonicMs()): void {
     slice.usedMs += ms;
+    group.times.add(slice, ms);
     queue.usedMs += ms;
     this.#turnMs += ms;
     this.#totalMs += ms;

@@ -26,6 +26,7 @@ import { listenProblem, type Ports } from "./listener.js";
 import type { Logger } from "./logging.js";
 import { MemoryAccount } from "./memory/memory-account.js";
 import { registerGossipMetrics } from "./metrics/gossip-metrics.js";
+import { LongTurns } from "./metrics/long-turns.js";
 import { createMetrics } from "./metrics/metrics.js";
 import type { ClusterMonitor } from "./monitor/cluster-monitor.js";
 import { MONITOR_TOPIC } from "./monitor/peer-poll.js";
@@ -61,7 +62,11 @@ export async function startNode(
 class CoveyNode implements RunningNode {
   readonly refused: Promise<StartError>;
   readonly #context: ProcessContext;
-  readonly #metrics = createMetrics({ processMetrics: true });
+  readonly #metrics = createMetrics({
+    processMetrics: true,
+    onLagSample: (sample) => void this.#longTurns.sample(sample),
+  });
+  readonly #longTurns: LongTurns;
   readonly #runtime: NodeRuntime<PeerTransport>;
   readonly #endpoints: Endpoints;
   readonly #storeQueries: StoreQueryClient;
@@ -102,6 +107,10 @@ class CoveyNode implements RunningNode {
     this.#runtime = runtime;
     this.refused = runtime.refused;
     const { nodeStore, network, drain, database } = runtime;
+    this.#longTurns = new LongTurns(this.#metrics.registry, {
+      ...this.#context,
+      background: () => runtime.services?.background,
+    });
     registerNodeMetrics(this.#metrics.registry, {
       version: VERSION,
       isInsecure: config.insecure,

@@ -119,6 +119,7 @@ export class OperationRunner {
 
   async #parseInSlice<T>(request: Unparsed, parseAndRun: () => T | Promise<T>): Promise<T> {
     const slice = this.#options.scheduler.sliceOf(ownerOf(request.auth));
+    slice.operation = request.operation;
     const startByMs = request.arrivedMs + this.#timeoutMsOf(request) * START_PART;
     const mustWait = slice.isUsedUp;
     while (slice.isUsedUp) {
@@ -142,6 +143,7 @@ export class OperationRunner {
     }
     const startByMs = arrivedMs + this.#timeoutMsOf(request) * START_PART;
     const slice = scheduler.sliceOf(ownerOf(auth));
+    slice.operation = request.operation;
     const ticket = admission.ticketForUnparsed({ slice, requestBytes, isClientGone, arrivedMs, startByMs });
     const parse = async (): Promise<T> => {
       let servedBytes = 0;
@@ -163,6 +165,7 @@ export class OperationRunner {
     if (this.#running >= requestsInFlightMax)
       return Promise.reject(throttled(`${this.#protocol} requests to this node`));
     const slice = scheduler.sliceOf(ownerOf(request.auth));
+    slice.operation = request.operation;
     const ticket = this.#ticketFor(request, slice);
     if (ticket.tryToStart()) return this.#execute(request, slice, ticket, false);
     request.onWait?.(ticket.backlog);

@@ -4,6 +4,7 @@
  */
 import { collectDefaultMetrics, Registry } from "prom-client";
 import { registerEventLoopLag } from "./event-loop-lag.js";
+import type { LagSample } from "./long-turns.js";
 import { RequestMetrics } from "./request-metrics.js";
 import { TableMetrics } from "./table-metrics.js";
 
@@ -28,11 +29,14 @@ const REDUNDANT = [
 const ONE_DAY_MS = 24 * 3_600_000;
 
 /** `processMetrics` adds the process's memory, CPU, event loop and garbage collection metrics. */
-export function createMetrics(options: { processMetrics: boolean }): Metrics {
+export function createMetrics(options: {
+  processMetrics: boolean;
+  onLagSample?: (sample: LagSample) => void;
+}): Metrics {
   const registry = new Registry();
   if (options.processMetrics) {
     collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: ONE_DAY_MS });
-    registerEventLoopLag(registry);
+    registerEventLoopLag(registry, options.onLagSample);
     for (const name of REDUNDANT) registry.removeSingleMetric(name);
   }
   return { registry, requests: new RequestMetrics(registry), tables: new TableMetrics(registry) };

@@ -130,6 +130,7 @@ export class Forwarding {
       trace: forward.trace ? continueTrace?.(forward.trace) : undefined,
       slice: scheduler.sliceOf(forward.principal),
     };
+    request.slice.partition = partition;
     const isCrowded = (): boolean =>
       forward.operation === "read" && transport.waitingBytes(from) > READ_WAITING_BYTES_MAX;
     const reply: Settle = (result) => {
