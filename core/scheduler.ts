@@ -51,6 +51,8 @@ class Group {
   readonly principal: string;
   /** Shared by all groups of one kind. */
   readonly times: StepTimes;
+  /** Since the last `takeTimeByPrincipal`. */
+  unreportedMs = 0;
   /** Separate queues, so that a principal's GetItems and PutItems do not wait for its Scans. */
   readonly short = new Queue();
   readonly long = new Queue();
@@ -111,6 +113,16 @@ export class Scheduler {
   ownSlice(kind: string): TimeSlice {
     return this.sliceOf(OWN_PREFIX + kind);
   }
+
+  /** Returns the milliseconds of the steps since the last call. */
+  takeTimeByPrincipal(): Map<string, number> {
+    const times = new Map<string, number>();
+    for (const group of this.#groups.values()) {
+      if (group.unreportedMs > 0) times.set(group.principal, group.unreportedMs);
+      group.unreportedMs = 0;
+    }
+    return times;
+  }
 }
 
 /**
@@ -134,6 +146,14 @@ export class TimeSlice {
 
   get principal(): string {
     return this.#group.principal;
+  }
+
+  /** Returns a handle whose `usedMs` counts only the request's work in one partition. Add that to this one's afterwards. */
+  partFor(partition: PartitionId): TimeSlice {
+    const part = new TimeSlice(this.#runQueue, this.#group);
+    part.operation = this.operation;
+    part.partition = partition;
+    return part;
   }
 
   /** Whether the principal uses much of the node's time, while another one uses far less. */
@@ -223,6 +243,7 @@ class RunQueue {
   spend(slice: TimeSlice, group: Group, queue: Queue, ms: number, nowMs = this.#clock.monotonicMs()): void {
     slice.usedMs += ms;
     group.times.add(slice, ms);
+    group.unreportedMs += ms;
     queue.usedMs += ms;
     this.#turnMs += ms;
     this.#totalMs += ms;

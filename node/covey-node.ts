@@ -28,6 +28,8 @@ import { MemoryAccount } from "./memory/memory-account.js";
 import { registerGossipMetrics } from "./metrics/gossip-metrics.js";
 import { LongTurns } from "./metrics/long-turns.js";
 import { createMetrics } from "./metrics/metrics.js";
+import { registerStepMetrics } from "./metrics/step-metrics.js";
+import { WorkMeter } from "./monitor/work-meter.js";
 import type { ClusterMonitor } from "./monitor/cluster-monitor.js";
 import { MONITOR_TOPIC } from "./monitor/peer-poll.js";
 import type { RunningNode } from "./node-process.js";
@@ -207,8 +209,15 @@ class CoveyNode implements RunningNode {
   /** Starts the monitor and the cluster's metrics. Resolves to a function that stops the monitor. */
   async #watchCluster(services: ClusterServices): Promise<() => void> {
     const runtime = this.#runtime;
+    const { clock, scheduler } = this.#context;
+    const work = new WorkMeter({
+      monotonicMs: () => clock.monotonicMs(),
+      scheduler,
+      replicas: () => services.replication.replicas(),
+    });
     const monitor = await createMonitor({
       ...this.#context,
+      work,
       services,
       transport: runtime.transport,
       metrics: this.#metrics,
@@ -219,7 +228,8 @@ class CoveyNode implements RunningNode {
     });
     monitor.start();
     this.#monitor = monitor;
-    registerClusterMetrics(this.#metrics.registry, services, runtime.network, this.#context.clock);
+    registerClusterMetrics(this.#metrics.registry, services, runtime.network, clock);
+    registerStepMetrics(this.#metrics.registry, scheduler, () => work.report());
     return () => monitor.stop();
   }
 

@@ -8,6 +8,7 @@ import { healthOf, upgradeOf } from "../../node/admin/api/summary.js";
 import { toleratedLosses } from "../../core/fault-tolerance.js";
 import { counted, formatDuration, formatPercent, namePartitions } from "../format.js";
 import { backupTroubles, summarizeBackups, unprotectedTables, type BackupStatus } from "./backup-findings.js";
+import { loadTroubles, type Reachable } from "./load-findings.js";
 import { regionFindings, type RegionStatus } from "./region-findings.js";
 import { problem, runbook, shorten, warning, worstFirst, type Finding, type Trouble } from "./trouble.js";
 
@@ -33,7 +34,6 @@ type Topology = Pick<
   | "needsSplit"
 >;
 type ClusterNode = Nodes["nodes"][number];
-type Reachable = ClusterNode & { readonly [Key in "details" | "load"]-?: NonNullable<ClusterNode[Key]> };
 
 /** The responses of the admin routes that the checks read. */
 export interface HealthInput {
@@ -57,6 +57,7 @@ export function findingsOf({ nodes: cluster, topology, backups, regions }: Healt
       requestTroubles(cluster),
       `At most ${formatPercent(FAILED_SHARE_MAX)} of the requests fail or are throttled.`,
     ],
+    ["load", loadTroubles(up), "No node is far busier than the others."],
     [
       "clocks",
       [...clockTroubles(up), ...stepTroubles(up)],

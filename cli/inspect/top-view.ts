@@ -1,4 +1,5 @@
 /** The text of `covey top`. */
+import { busiestReplicas } from "../../node/admin/api/busy-replicas.js";
 import type { Grouping } from "../../node/admin/api/node-groups.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import {
@@ -54,6 +55,22 @@ export function topLines(
     [
       ["TABLE", ...traffic, "PARTITION", "HOT KEY"],
       ...hot.keys.map((key) => keyRow(key, String(key.partition))),
+    ],
+    [
+      ["PARTITION", "SERVED BY", "REQ/S", "STEP TIME"],
+      ...busiestReplicas(nodes).map(({ partition, node, isLeader, requestsPerSecond, stepShare }) => [
+        String(partition),
+        isLeader ? `${node} (leader)` : node,
+        rate(requestsPerSecond),
+        formatPercent(stepShare),
+      ]),
+    ],
+    [
+      ["PRINCIPAL", "STEP TIME"],
+      ...(hot.principals ?? []).map(({ principal, stepShare }) => [
+        principal ?? "(hidden: needs iam:ListUsers or iam:ListRoles)",
+        formatPercent(stepShare),
+      ]),
     ],
     [
       ["TABLE", ...traffic, "INSIGHTS", "KEY"],

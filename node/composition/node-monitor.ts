@@ -8,6 +8,7 @@ import { exposedHost } from "../config/exposure.js";
 import type { NodeConfig } from "../config/settings.js";
 import type { Metrics } from "../metrics/metrics.js";
 import { ClusterMonitor, STORE_CHECK_MS, type ClusterMonitorOptions } from "../monitor/cluster-monitor.js";
+import type { WorkMeter } from "../monitor/work-meter.js";
 import { VERSION } from "../../core/version.js";
 import type { ClusterServices } from "../runtime/cluster-services.js";
 import type { Drain } from "../runtime/drain.js";
@@ -24,6 +25,7 @@ export interface NodeMonitorOptions extends ProcessContext {
   readonly services: ClusterServices;
   readonly transport: OnDemandLinks;
   readonly metrics: Metrics;
+  readonly work: WorkMeter;
   readonly drain: Drain;
   readonly members: () => readonly Member[];
   readonly waitingFor: () => string;
@@ -99,6 +101,7 @@ class OwnReport implements Own {
         diskProblem: this.#diskProblem(),
         lacksVectorMemory: services.vectors.isTooSmall,
         clockStepMs: Math.round(services.database.time.stepMs),
+        busiestReplicas: this.#options.work.report().replicas,
         openFilesMax,
         security: {
           verifiesSignatures: config.auth === "verify",
@@ -142,6 +145,10 @@ class OwnReport implements Own {
       );
       return { partition: replica.partition, round: replica.consensus.promised.round, hints };
     });
+  }
+
+  principals(): ReturnType<Own["principals"]> {
+    return this.#options.work.report().principals;
   }
 
   async backup(storeId: string | undefined): ReturnType<Own["backup"]> {

@@ -12,8 +12,9 @@ import type { Member } from "../../gossip/wire/member.js";
 import { memberOf, type Topology } from "../../ring/topology.js";
 import type { ParsedInput, RouteOutput } from "../admin/api/routes.js";
 import { HISTORY_MS } from "../admin/api/summary.js";
+import { userOrRoleOf } from "../security/auth-context.js";
 import { EventLog, type ClusterView } from "./event-log.js";
-import { hotReplyOf, hotSpotsOf } from "./hot-spots.js";
+import { busiestPrincipalsOf, hotReplyOf, hotSpotsOf, type IsAllowed } from "./hot-spots.js";
 import { LoadHistory, STEP_MS } from "./load-history.js";
 import { loadOf } from "./load.js";
 import { REPLY_TIMEOUT_MS, PeerPoll, type PeerPollOptions } from "./peer-poll.js";
@@ -55,6 +56,7 @@ export interface ClusterMonitorOptions extends Omit<PeerPollOptions, "replies"> 
     reading(): Omit<Reading, "accesses" | "partitionsPerRow" | "historyMs">;
     usage(): PollReply<"usage">;
     leading(): PollReply<"leading">;
+    principals(): PollReply<"hot">["principals"];
     /** Resolves within `STORE_CHECK_MS`. */
     backup(storeId: string | undefined): Promise<PollReply<"backup">>;
     /** Does not wait for the handover. */
@@ -121,7 +123,7 @@ export class ClusterMonitor {
         backup: (storeId) => own.backup(storeId),
         drain: () => own.setDraining(true),
         undrain: () => own.setDraining(false),
-        hot: () => hotReplyOf(inspector.traffic.report()),
+        hot: () => ({ ...hotReplyOf(inspector.traffic.report()), principals: own.principals() }),
         past: () => ({
           historyMs: this.#historyMs,
           load: this.#history.load,
@@ -234,14 +236,16 @@ export class ClusterMonitor {
     const { clock, inspector, topology } = this.#options;
     const replies = new Map(await this.#summary("allHot"));
     // Evaluate the policies directly: hiding a key is not a refused request, and must not reach the audit log.
-    const spots = hotSpotsOf(
+    const isAllowed: IsAllowed = (permission, count) =>
+      caller === undefined || refusalOf(caller, permission, clock.wallMs(), count) === undefined;
+    const spots = hotSpotsOf([...replies.values()], inspector, isAllowed);
+    const principals = busiestPrincipalsOf(
       [...replies.values()],
-      inspector,
-      (permission, count) =>
-        caller === undefined || refusalOf(caller, permission, clock.wallMs(), count) === undefined,
+      caller && userOrRoleOf(caller.principal),
+      isAllowed,
     );
     const unreachable = topology().members.filter(({ nodeId }) => !replies.has(nodeId));
-    return { ...spots, unreachable: unreachable.map(({ name }) => name) };
+    return { ...spots, principals, unreachable: unreachable.map(({ name }) => name) };
   }
 
   /** Rejects with CoveyError if the table does not exist or the key does not fit it. */

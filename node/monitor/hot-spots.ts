@@ -1,5 +1,6 @@
 /** Merges the nodes' samples into the busiest tables, partitions and keys of the cluster (H3 to H5). */
 import type { Permission } from "../../access/permission.js";
+import { groupBy, sum } from "../../core/lists.js";
 import type { Inspector } from "../../database/inspector.js";
 import {
   idOf,
@@ -18,6 +19,7 @@ import type { PollReply } from "./poll-requests.js";
 const SHOWN_MAX = 20;
 /** A node reports more partitions than are shown, because their loads are often close to each other. */
 const PARTITIONS_REPORTED_MAX = 64;
+const PRINCIPALS_MAX = 10;
 const INSIGHTS_MAX = 40;
 const INSIGHTS_PER_LIST_MAX = 10;
 
@@ -27,7 +29,7 @@ export type IsAllowed = (permission: Permission, count: number) => boolean;
 /** Trims this node's report to the part that it sends to other nodes. */
 export function hotReplyOf({ tables, partitions, keys, insights }: TrafficReport): PollReply<"hot"> {
   return {
-    perSecond: tables.reduce((sum, table) => sum + totalOf(table), 0),
+    perSecond: sum(tables.map(totalOf)),
     tables: busiest(tables, SHOWN_MAX),
     partitions: busiest(partitions, PARTITIONS_REPORTED_MAX),
     keys: busiest(keys, SHOWN_MAX),
@@ -40,7 +42,7 @@ export function hotSpotsOf(
   inspector: Pick<Inspector, "table" | "name">,
   isAllowed: IsAllowed,
 ): Omit<RouteOutput<"hot">, "unreachable"> {
-  const perSecond = replies.reduce((sum, reply) => sum + reply.perSecond, 0);
+  const perSecond = sum(replies.map((reply) => reply.perSecond));
   const rates = (traffic: Traffic) => ({
     readsPerSecond: traffic.reads,
     writesPerSecond: traffic.writes,
@@ -86,6 +88,34 @@ export function hotSpotsOf(
     keys: keys.flatMap((one) => rowOf(one, { partition: one.partition })),
     insights: insights.flatMap((one) => rowOf(one, { throttled: one.isThrottled })),
   };
+}
+
+/** Adds up the nodes' busiest principals. It hides the users and roles that the caller, who is `own`, may not list (H6). */
+export function busiestPrincipalsOf(
+  replies: readonly Pick<PollReply<"hot">, "principals">[],
+  own: string | undefined,
+  isAllowed: IsAllowed,
+): RouteOutput<"hot">["principals"] {
+  const isShown = (principal: string): boolean => {
+    const kind = /^arn:[^/]*:(user|role)\//.exec(principal)?.[1];
+    if (kind === undefined || principal === own) return true;
+    const resource = principal.slice(0, principal.lastIndexOf("/") + 1);
+    return isAllowed(
+      { action: kind === "user" ? "iam:ListUsers" : "iam:ListRoles", resource },
+      PRINCIPALS_MAX,
+    );
+  };
+  const byPrincipal = groupBy(
+    replies.flatMap(({ principals = [] }) => principals),
+    ({ principal }) => principal,
+  );
+  return Array.from(byPrincipal, ([principal, nodes]) => ({
+    principal,
+    stepShare: rounded(sum(nodes.map(({ stepShare }) => stepShare))),
+  }))
+    .sort((a, b) => b.stepShare - a.stepShare)
+    .slice(0, PRINCIPALS_MAX)
+    .map((one) => (isShown(one.principal) ? one : { stepShare: one.stepShare }));
 }
 
 /** Gives each list the same room, so that a busy table does not hide a quiet one (H5). */

@@ -10,7 +10,7 @@ const POINTS_MAX = HISTORY_MS / STEP_MS;
 /** Beyond this many nodes, points keep only the total, so that the history stays within a few megabytes. */
 const NODES_MAX = 100;
 /** The current load covers at least this long, so that it does not jump with every request. */
-const CURRENT_MS_MIN = 1_900;
+export const CURRENT_MS_MIN = 1_900;
 
 export class LoadHistory {
   load: RouteOutput<"history">["points"] = [];

@@ -44,6 +44,8 @@ const hot = z.object({
   keys: z.array(countedKey.extend({ partition: count })),
   /** Release 0.1.0 omits it. */
   insights: z.array(countedKey.extend({ isThrottled: z.boolean() })).optional(),
+  /** Release 0.2.0 omits it. */
+  principals: z.array(z.object({ principal: z.string(), stepShare: count })).optional(),
 });
 
 /** What a node gathers from all members. In a large cluster, the other nodes ask a voter of the system group for these (S19). */

@@ -5,11 +5,12 @@
 import { CoveyError, isTransient } from "../../core/errors.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
 import { isOutgoing } from "../../core/record-kind.js";
+import type { TimeSlice } from "../../core/scheduler.js";
 import { MISS, type RowCache } from "../../storage/cache/row-cache.js";
 import type { Family, Reader, Row } from "../../storage/store.js";
 import { OversizedError, PAYLOAD_BYTES_MAX } from "../message-limits.js";
 import { ApplyPause } from "../scrub/apply-pause.js";
-import type { LocalRead, Settle } from "./request.js";
+import type { LocalRead, ReplicaWork, Settle } from "./request.js";
 import { FailedAssertion } from "../consensus/assertion.js";
 import { decodeEntry } from "../consensus/entry.js";
 import type { CachedView, Effect, PartitionMachine, PartitionView } from "../machine.js";
@@ -65,6 +66,7 @@ export interface AppliedStateOptions {
 export class AppliedState {
   readonly view: PartitionView;
   readonly cachedView: CachedView;
+  readonly work: ReplicaWork = { requests: 0, stepMs: 0 };
   /** The range at the applied index, which may not be visible yet. */
   range: PartitionRange;
   readonly #options: AppliedStateOptions;
@@ -108,9 +110,12 @@ export class AppliedState {
   /** Serves a read from the applied state. If the state is replaced during the read, the read is redirected. */
   serve({ command, slice, readHere }: LocalRead, settle: Settle): void {
     const generation = this.#generation;
-    const reading = readHere?.(this.view, slice) ?? this.#options.machine.read(command, this.view, slice);
+    // The request may be reading other partitions at the same time.
+    const part = slice.partFor(this.#options.partition);
+    const reading = readHere?.(this.view, part) ?? this.#options.machine.read(command, this.view, part);
     reading.then(
       (result) => {
+        this.#countRead(slice, part);
         if (result.length > PAYLOAD_BYTES_MAX) {
           const error = new OversizedError("InternalServerError", "the result of the read", result.length);
           this.#options.onBug(error);
@@ -120,6 +125,7 @@ export class AppliedState {
         else settle({ kind: "elsewhere", hint: undefined });
       },
       (error: unknown) => {
+        this.#countRead(slice, part);
         if (error instanceof CoveyError && !isTransient(error)) return settle({ kind: "refused", error });
         // The store never throws these errors, so this is a bug. Refuse the read, because it would fail on every other
         // replica too.
@@ -134,6 +140,12 @@ export class AppliedState {
         settle({ kind: "elsewhere", hint: undefined });
       },
     );
+  }
+
+  #countRead(slice: TimeSlice, { usedMs }: TimeSlice): void {
+    slice.usedMs += usedMs;
+    this.work.stepMs += usedMs;
+    this.work.requests++;
   }
 
   /** Takes the newly committed entries and returns those that may be applied now, including any held back earlier. */

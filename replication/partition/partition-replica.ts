@@ -21,7 +21,14 @@ import type { QuorumReadPart } from "../consensus/quorum-read.js";
 import { withoutVersion } from "../log/records.js";
 import { isLockKey, Locks } from "../log/locks.js";
 import { Positions } from "./positions.js";
-import { type LocalRead, type PendingRequest, type Request, type Settle, isMoved } from "./request.js";
+import {
+  type LocalRead,
+  type PendingRequest,
+  type ReplicaWork,
+  type Request,
+  type Settle,
+  isMoved,
+} from "./request.js";
 import { Replica } from "../consensus/replica.js";
 import type { DiskRequest } from "../consensus/replica-output.js";
 import type { Restored } from "../log/restore.js";
@@ -253,6 +260,17 @@ export class PartitionReplica {
       this.consensus.isCampaigning ||
       (this.consensus.isLeading && this.consensus.lastIndex > this.consensus.commitIndex)
     );
+  }
+
+  /** Returns the work since the last call. It omits the reads from `cachedView`, which every replica serves for its own node. */
+  takeWork(): ReplicaWork {
+    const total = { requests: 0, stepMs: 0 };
+    for (const { work } of [this.#applied, this.#pipeline]) {
+      total.requests += work.requests;
+      total.stepMs += work.stepMs;
+      work.requests = work.stepMs = 0;
+    }
+    return total;
   }
 
   // Requests.

@@ -25,6 +25,12 @@ export interface Request extends PartitionRequest {
   readonly readHere?: ViewRead | undefined;
 }
 
+/** The reads or writes that a replica has served, and the time of their steps. */
+export interface ReplicaWork {
+  requests: number;
+  stepMs: number;
+}
+
 /** What a replica needs to run a read on its applied state. */
 export type LocalRead = Pick<Request, "command" | "slice" | "readHere">;
 

@@ -26,7 +26,14 @@ import { recoveryEpochOf } from "./positions.js";
 import { EntryTraces } from "./entry-traces.js";
 import type { KnownOperation } from "../log/recent-operations.js";
 import { withoutVersion } from "../log/records.js";
-import { type AttemptResult, type PendingRequest, type Request, type Settle, isMoved } from "./request.js";
+import {
+  type AttemptResult,
+  type PendingRequest,
+  type ReplicaWork,
+  type Request,
+  type Settle,
+  isMoved,
+} from "./request.js";
 import type { Replica } from "../consensus/replica.js";
 import { decodeRange, RANGE_KEY, rangeOf, type PartitionRange } from "../log/range-record.js";
 import type { ReplicationSettings } from "../settings.js";
@@ -107,6 +114,7 @@ export interface WritePipelineOptions {
 
 export class WritePipeline {
   readonly traces: EntryTraces;
+  readonly work: ReplicaWork = { requests: 0, stepMs: 0 };
   readonly #options: WritePipelineOptions;
   readonly #overlay = new Overlay();
   /** Writes waiting for this replica to become leader. */
@@ -160,6 +168,7 @@ export class WritePipeline {
     if (this.#count >= times * queueCountMax || bytes >= times * queueBytesMax)
       return settle({ kind: "refused", error: throttled(`writes to ${groupName(this.#options.partition)}`) });
     this.#count++;
+    this.work.requests++;
     this.#counts.set(principal, own + 1);
     this.#bytes += request.command.length;
     const write: PendingRequest = {
@@ -194,7 +203,10 @@ export class WritePipeline {
     for (const admitted of queue) {
       if (this.#mayEvaluate(admitted, passed, nowMs)) {
         const { slice } = admitted.write.request;
-        if (slice.begin(() => this.#evaluateOne(admitted, nowMs, wallMs))) continue;
+        const beforeMs = slice.usedMs;
+        const isEvaluated = slice.begin(() => this.#evaluateOne(admitted, nowMs, wallMs));
+        this.work.stepMs += slice.usedMs - beforeMs;
+        if (isEvaluated) continue;
       }
       (passed ??= new Passed()).add(admitted);
       queue[kept++] = admitted;

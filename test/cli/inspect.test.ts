@@ -25,6 +25,19 @@ const TOPOLOGY = {
 };
 const DOWN = { reachable: false, details: undefined, load: undefined, clockOffsetMs: undefined };
 
+const HOT = [
+  { partition: 7, isLeader: true, requestsPerSecond: 600, stepShare: 0.04 },
+  { partition: 2, isLeader: true, requestsPerSecond: 500, stepShare: 0.03 },
+  { partition: 4, isLeader: false, requestsPerSecond: 100, stepShare: 0.001 },
+];
+
+function busy(cpu: number, details: Partial<ClusterNode["details"]> = {}, requestsPerSecond = 100) {
+  return {
+    load: { ...LOAD, cpu, requestsPerSecond },
+    details: nodeDetails({ uptimeMs: 60_000, ...details }),
+  };
+}
+
 /** Three healthy nodes, with `changes` made to the last ones. */
 function cluster(...changes: Partial<ClusterNode>[]) {
   const nodes = ["a", "b", "c"].map((name, i): ClusterNode => ({
@@ -97,6 +110,16 @@ describe("covey doctor", () => {
       cluster({ details: nodeDetails({ clusterVersions: { min: 1, max: 2, required: 2 } }) }),
       /^warning versions .*c can no longer go back/,
     ],
+    [
+      cluster(busy(0.31, { busiestReplicas: HOT }, 1_000)),
+      /^warning load c is far busier .* 31%, .* 10%\. It leads 2 partitions \(2, 7\) with 1,100 requests\/s\. Find/,
+    ],
+    [cluster(busy(0.5, { busiestReplicas: HOT }), busy(0.3), busy(0.3)), /^warning load c .* It leads/],
+    [cluster(busy(0.31, {}, 1_000)), /^warning load c .* Clients send it 1,000 requests/],
+    [cluster(busy(0.31)), /^warning load c .* neither/],
+    [cluster(busy(0.5), busy(0.3), busy(0.3)), /^$/],
+    [cluster(busy(0.1, { busiestReplicas: HOT }), busy(0.01), busy(0.01)), /^$/],
+    [cluster(busy(0.9, { uptimeMs: 5_000 })), /^$/],
     [cluster({ zone: "a" }, { zone: "a" }), /^warning zones/],
     [cluster(security({ verifiesSignatures: false })), /^problem security Anyone who reaches c/],
     [cluster(security({ usesTls: false })), /^problem security .*--tls/],
@@ -191,4 +214,13 @@ it("covey doctor says that a split cannot go on while a node is down", () => {
   const about = (nodes: ReturnType<typeof cluster>) => JSON.stringify(findingsFor(nodes, splitting));
   expect(about(cluster(DOWN))).toContain("The split into 16 partitions needs every node.");
   expect(about(cluster())).not.toContain("needs every node");
+});
+
+it("covey top shows the time of partitions with their leader, and of principals", () => {
+  const nodes = cluster(busy(0.5, { busiestReplicas: HOT }));
+  const principals = [{ principal: "alice", stepShare: 0.3 }, { stepShare: 0.2 }];
+  const hot = { perSecond: 0, unreachable: [], tables: [], partitions: [], keys: [], principals };
+  const text = topLines({ ...nodes, health: healthOf(nodes, TOPOLOGY), partitionCount: 8, hot }).join("\n");
+  expect(text).toMatch(/STEP TIME\n7 +c \(leader\) +600 +4%\n2 +c \(leader\) +500 +3%\n4 +c +100 +<1%\n/);
+  expect(text).toMatch(/STEP TIME\nalice +30%\n\(hidden: needs iam:.* 20%$/);
 });

@@ -14,6 +14,7 @@ import { ShareBar } from "../../components/share-bar.js";
 import { Empty, Loaded } from "../../components/states.js";
 import { CapacityList } from "./capacity.js";
 import { HeatMap } from "./heat-map.js";
+import { StepTime } from "./step-time.js";
 
 type Hot = RouteOutput<"hot">;
 type HotKey = Omit<Hot["keys"][number], "partition">;
@@ -103,6 +104,7 @@ function Rankings({ hot }: { readonly hot: Hot }) {
       />
       {insights("Contributor Insights: most throttled keys", true)}
       {insights("Contributor Insights: most accessed keys", false)}
+      <StepTime principals={hot.principals} />
       <CapacityList tables={hot.tables} />
       <SimpleGrid cols={{ base: 1, md: 2 }}>
         <Ranking

@@ -25,6 +25,10 @@ export const load = z.object({
   diskBytesUsed: count.describe("Used space of the file system that holds the data."),
 });
 
+const stepShare = count.describe(
+  "Time in measured steps, where 1 is a whole thread. It is a part of the CPU time, without sockets, replication and storage.",
+);
+
 export const nodeDetails = z.object({
   version: z.string().describe("The release of Covey that it runs."),
   clusterVersions: z.object({
@@ -51,6 +55,19 @@ export const nodeDetails = z.object({
     .boolean()
     .optional()
     .describe("True if vectors that were searched in the last ten minutes did not fit in `vectorMemory`."),
+  busiestReplicas: z
+    .array(
+      z.object({
+        partition: count,
+        isLeader: z.boolean(),
+        requestsPerSecond: count.describe(
+          "Reads and writes that it served, except eventual reads from the coordinator's own cache.",
+        ),
+        stepShare,
+      }),
+    )
+    .optional()
+    .describe("Up to 8, busiest first, over the last 2 to 10 seconds. Release 0.2.0 omits it."),
   openFilesMax: count.optional().describe("The process's limit, if it has one."),
   security: z.object({
     verifiesSignatures: z.boolean(),
@@ -238,6 +255,20 @@ export const hot = z.object({
     .describe("Up to 20, busiest first, like the next two."),
   partitions: z.array(traffic.extend({ partition: count })),
   keys: z.array(hotKey),
+  principals: z
+    .array(
+      z.object({
+        principal: z
+          .string()
+          .optional()
+          .describe(
+            "An ARN, `anonymous`, or `covey:` and a kind of the nodes' own work. Another user or role is absent unless the caller may list it with `iam:ListUsers` or `iam:ListRoles`.",
+          ),
+        stepShare,
+      }),
+    )
+    .optional()
+    .describe("Up to 10, busiest first. Each is the sum over the nodes on which it is among the busiest 8."),
   insights: z
     .array(
       hotKey.omit({ partition: true }).extend({

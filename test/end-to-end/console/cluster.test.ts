@@ -49,6 +49,14 @@ for (const isSecured of IS_LONG ? [true, false] : [true])
       const href = await row.getByRole("link", { name: MARKUP }).getAttribute("href");
       expect(href).toBe(`#/items?${new URLSearchParams({ table: TableName, key: MARKUP }).toString()}`);
       const partition = Number(await row.getByRole("link").last().innerText());
+      await page
+        .getByRole("region", { name: "Time by partition" })
+        .getByRole("row", { name: new RegExp(`^${partition} node-\\d \\(leader\\)`) })
+        .waitFor();
+      await page
+        .getByRole("region", { name: "Time by principal" })
+        .getByText(isSecured ? ":root" : "anonymous")
+        .waitFor();
       await covey.sdk.send(
         new UpdateContributorInsightsCommand({ TableName, ContributorInsightsAction: "ENABLE" }),
       );

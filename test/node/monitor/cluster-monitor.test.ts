@@ -85,6 +85,7 @@ async function start() {
           }),
         }),
         usage: () => ({ run, uptimeMs: uptimeMs(), tables: [["chat", served(), 0, served(), 0]] }),
+        principals: () => [{ principal: "anonymous", stepShare: 0.1 }],
         leading: () => [{ partition: 0, round: self === "b" ? 2 : 1, hints: [] }],
       },
     });
@@ -298,4 +299,9 @@ it("the event log tells when a split begins, ends or is canceled, also if no vie
     "The split has ended, and the cluster has 8 partitions.",
     "The split has ended, and the cluster has 16 partitions.",
   ]);
+});
+
+it("the monitor adds up each principal's time on all nodes", async () => {
+  const { at } = await start();
+  expect((await at("a").hot(undefined)).principals).toEqual([{ principal: "anonymous", stepShare: 0.3 }]);
 });

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { refusalOf } from "../../../access/policies/authorizer.js";
-import { hotReplyOf, hotSpotsOf } from "../../../node/monitor/hot-spots.js";
+import { busiestPrincipalsOf, hotReplyOf, hotSpotsOf } from "../../../node/monitor/hot-spots.js";
 import { alice, allow, deny } from "../../support/policies.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
@@ -127,5 +127,26 @@ it.each([
     expect(hot([allow("*")]).insights).toMatchObject([
       { key: [{ value: Key.id }], throttled: true, [rate]: 0.2 },
     ]);
+  },
+);
+
+const IAM = "arn:aws:iam::1:";
+const listing = (Action: string, path: string) => ({ Effect: "Allow", Action, Resource: IAM + path });
+
+it.each<[object[], string]>([
+  [[allow("*")], "user/me - - covey:node"],
+  [[listing("iam:ListUsers", "*")], "user/me user/team/bob - covey:node"],
+  [[listing("iam:ListUsers", "user/other/*")], "user/me - - covey:node"],
+  [[listing("iam:ListRoles", "role/*")], "user/me - role/app covey:node"],
+])(
+  "the busiest principals have names only if the caller may list them (case %#) (H6)",
+  (statements, shown) => {
+    const names = [`${IAM}user/me`, `${IAM}user/team/bob`, `${IAM}role/app`, "covey:node"];
+    const principals = busiestPrincipalsOf(
+      [{ principals: names.map((principal) => ({ principal, stepShare: 0.1 })) }, {}],
+      names[0],
+      (permission) => refusalOf(alice(statements), permission, 0) === undefined,
+    );
+    expect(principals!.map(({ principal = "-" }) => principal.replace(IAM, "")).join(" ")).toBe(shown);
   },
 );
