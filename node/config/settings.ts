@@ -306,7 +306,7 @@ const requests = {
   admissionCostMax: count(256, {
     range: [32, 1_000_000],
     summary:
-      "Limit on the work that one user or role has in flight on a node; a request counts as 1 per item, plus 1 per 4 KiB",
+      "Limit on the work that one user or role has in flight on a node; a request counts as 1 per item, plus 1 per 4 KiB or per 0.25 ms",
     cost: "It applies separately to reads, writes and large requests. Further requests wait, and are throttled if they would wait too long. [Raise it](overload.md#when-to-raise-the-limit) if requests wait while the nodes are idle. A higher value increases everyone's latency under overload.",
   }),
   requestsInFlightMax: count(4_096, {

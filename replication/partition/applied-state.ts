@@ -112,7 +112,9 @@ export class AppliedState {
     const generation = this.#generation;
     // The request may be reading other partitions at the same time.
     const part = slice.partFor(this.#options.partition);
-    const reading = readHere?.(this.view, part) ?? this.#options.machine.read(command, this.view, part);
+    const reading = part.begin(
+      () => readHere?.(this.view, part) ?? this.#options.machine.read(command, this.view, part),
+    );
     reading.then(
       (result) => {
         this.#countRead(slice, part);

@@ -305,7 +305,7 @@ export class WritePipeline {
   #admit(write: PendingRequest): void {
     let command: WriteCommand;
     try {
-      command = this.#options.machine.decodeWrite(write.request.command);
+      command = write.request.slice.begin(() => this.#options.machine.decodeWrite(write.request.command));
     } catch (error) {
       this.#failWrite(write, error);
       return;
