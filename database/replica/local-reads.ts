@@ -69,7 +69,7 @@ export class LocalReads {
       return READ_HERE;
     };
     const result = await followSplits(this.#partitions, (now) =>
-      now.read(now.map.of(token), encodeReadRequest(request), { ...options, readHere }),
+      now.read(now.map.of(token), encodeReadRequest(request), { readHere, ...options }),
     );
     return result === READ_HERE ? page! : decodePage(result);
   }

@@ -225,9 +225,13 @@ class PipelineStream {
     if (call.body && callBytes < call.body.buffer.byteLength / 2) call.body = Buffer.from(call.body);
     this.#inFlight++;
     const session = new CallSession(call.written ?? [], call.partitionCount ?? undefined);
+    // Spreading this into the request would take 5 µs.
+    const { operation, operationId, retry } = attemptOf(call);
     this.#options.runner
       .run({
-        ...attemptOf(call),
+        operation,
+        operationId,
+        retry,
         input: () => parseInput(call.body as Buffer),
         output: (body, input) => {
           this.#hold(holdResponse(responses, body.length, call.operation!, input));

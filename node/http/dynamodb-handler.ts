@@ -473,10 +473,11 @@ export class DynamoDbHandler {
     }
     const cause = this.#errorForClient(exchange.requestId, exchange.post.headers, thrown);
     const attempt = exchange.attempt ?? (await this.#begin(exchange));
-    const error = await this.#attempts.failed({ ...attempt, input: exchange.input }, cause);
+    const error = await this.#attempts.failed({ input: exchange.input, ...attempt }, cause);
     recorder.countError(countedCodeOf(error));
     if (exchange.iam !== undefined) return formFailure(error, exchange.requestId);
-    return { ...errorResponse(error), contentType, headers: NO_HEADERS };
+    const { status, body } = errorResponse(error);
+    return { status, body, contentType, headers: NO_HEADERS };
   }
 
   #errorForClient(requestId: string, { target }: RequestHeaders, thrown: unknown): CoveyError {
