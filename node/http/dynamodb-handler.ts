@@ -362,7 +362,7 @@ export class DynamoDbHandler {
     if (body.length > LARGE_BODY_BYTES && target === undefined && exchange.iam === undefined)
       throw unknownTarget(exchange.post.headers);
     const isClientGone = (): boolean => exchange.post.connection.writable === false;
-    const request = { ...exchange, requestBytes: body.length, isClientGone, timeoutMs: undefined };
+    const request = { requestBytes: body.length, isClientGone, timeoutMs: undefined, ...exchange };
     return this.#runner.whenParsable(request, () => this.#respondInBudget(exchange, target, body));
   }
 

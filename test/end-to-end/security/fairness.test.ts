@@ -43,7 +43,7 @@ function useTenants(options: LocalNodesOptions) {
         endpoints: nodes().grpc,
         tls: { ca: ca! },
         credentials,
-        maxAttempts: 1,
+        retryPolicy: { attemptsMax: 1, delayMsMin: 1, delayMsMax: 1 },
       });
     }
   });
@@ -72,7 +72,8 @@ function useTenants(options: LocalNodesOptions) {
       };
       for (let i = 0; i < concurrency; i++) void repeat(i);
       let longestMs = 0;
-      for (let [i, loadMs] = [0, cpuSince()]; loadMs() < LOAD_CPU_MS; i++) {
+      const loadMs = cpuSince();
+      for (let i = 0; loadMs() < LOAD_CPU_MS; i++) {
         const waitedMs = cpuSince();
         await send(clients.light, LOADS.quiet.request(i % LOADS.quiet.count));
         longestMs = Math.max(longestMs, waitedMs());
