@@ -3,7 +3,7 @@
  * turn of the event loop, a principal's steps may take one time slice, and its further steps wait for the next turn.
  * Those who have used the least time lately go first. This affects only when work runs, never its result.
  *
- * A step cannot be interrupted. So a principal whose step has overrun the slice then pauses, if a lighter one uses the node.
+ * A step cannot be interrupted. So a principal whose step has overrun the slice then pauses, while a lighter one sends requests.
  * Going last would not be enough: each request waits several times for the disk or a peer, and another long step would
  * start in each of those gaps.
  *
@@ -30,7 +30,9 @@ const RECENT_MS = 1_000;
 const HEAVY_MS = 50;
 /** A principal that yields pauses for this many times its overrun, so that its long steps get a quarter of the time. */
 const PAUSE_FACTOR = 3;
-/** Any other pauses for as long as its overrun exceeds this, so that the node still answers its peers. */
+/** That pause ends once no other client has been seen for this long. So a rare request costs the principal little. */
+const QUIET_MS = 30;
+/** Every principal pauses for as long as its overrun exceeds this, so that the node still answers its peers. */
 const OVERRUN_MS_MAX = 50;
 const PAUSE_MS_MAX = 2_000;
 /** Less work than this does not schedule the end of a turn, which would cost a lone request a few percent. */
@@ -49,6 +51,7 @@ class Queue {
 /** What the scheduler knows about one principal. */
 class Group {
   readonly principal: string;
+  readonly isClient: boolean;
   /** Shared by all groups of one kind. */
   readonly times: StepTimes;
   /** Since the last `takeTimeByPrincipal`. */
@@ -59,7 +62,7 @@ class Group {
   /** As of `updatedMs`. */
   recentMs = 0;
   updatedMs = -Infinity;
-  /** When it last ran a step or began to wait. */
+  /** When it last ran a step or waited for one. */
   seenMs = -Infinity;
   isActive = false;
   isYielding = false;
@@ -67,6 +70,7 @@ class Group {
 
   constructor(principal: string, times: StepTimes) {
     this.principal = principal;
+    this.isClient = !principal.startsWith(OWN_PREFIX);
     this.times = times;
   }
 
@@ -76,6 +80,10 @@ class Group {
 
   get turnMs(): number {
     return this.short.usedMs + this.long.usedMs;
+  }
+
+  get isWaiting(): boolean {
+    return this.short.waiting.length + this.long.waiting.length > 0;
   }
 
   recentMsAt(nowMs: number): number {
@@ -212,6 +220,9 @@ class RunQueue {
   #isEndScheduled = false;
   /** Of the clients that are present, the one that has used the least time. */
   #lightest: Group | undefined;
+  /** The two clients that were seen last. */
+  #last: Group | undefined;
+  #lastButOne: Group | undefined;
 
   constructor(clock: TurnClock) {
     this.#clock = clock;
@@ -253,6 +264,10 @@ class RunQueue {
 
   #activate(group: Group, nowMs: number): void {
     group.seenMs = nowMs;
+    if (group !== this.#last && group.isClient) {
+      this.#lastButOne = this.#last;
+      this.#last = group;
+    }
     if (group.isActive) return;
     group.isActive = true;
     this.#active.push(group);
@@ -278,7 +293,8 @@ class RunQueue {
   #addToRecent(group: Group, nowMs: number): void {
     group.recentMs = group.recentMsAt(nowMs) + group.turnMs;
     group.updatedMs = nowMs;
-    if (group.principal.startsWith(OWN_PREFIX) || nowMs - group.seenMs >= RECENT_MS) return;
+    if (group.isWaiting && !group.isPaused) this.#activate(group, nowMs);
+    if (!group.isClient || nowMs - group.seenMs >= RECENT_MS) return;
     if (group.recentMs < this.#lightestMs(nowMs)) this.#lightest = group;
   }
 
@@ -293,14 +309,27 @@ class RunQueue {
     const { short, long } = group;
     group.isYielding = group.recentMs > Math.max(HEAVY_MS, 2 * this.#lightestMs(nowMs));
     const overrunMs = Math.max(0, short.usedMs - SLICE_MS) + Math.max(0, long.usedMs - SLICE_MS);
-    const pauseMs = group.isYielding ? PAUSE_FACTOR * overrunMs : overrunMs - OVERRUN_MS_MAX;
     short.usedMs = long.usedMs = 0;
-    group.isActive = short.waiting.length + long.waiting.length > 0;
-    if (pauseMs < 1 || group.isPaused) return;
-    group.isPaused = true;
-    this.#clock.after(Math.min(pauseMs, PAUSE_MS_MAX), () => {
-      group.isPaused = false;
-      this.#scheduleEnd();
+    group.isActive = group.isWaiting;
+    if (overrunMs === 0 || group.isPaused) return;
+    const endMs = (pauseMs: number): number => nowMs + Math.min(pauseMs, PAUSE_MS_MAX);
+    this.#pause(
+      group,
+      endMs(overrunMs - OVERRUN_MS_MAX),
+      endMs(group.isYielding ? PAUSE_FACTOR * overrunMs : 0),
+    );
+  }
+
+  /** Pauses the group until `earliestMs`, and then until `latestMs` as long as other clients are seen. */
+  #pause(group: Group, earliestMs: number, latestMs: number): void {
+    const other = group === this.#last ? this.#lastButOne : this.#last;
+    const untilMs = Math.max(earliestMs, Math.min(latestMs, (other?.seenMs ?? -Infinity) + QUIET_MS));
+    const pauseMs = untilMs - this.#clock.monotonicMs();
+    group.isPaused = pauseMs >= 1;
+    if (!group.isPaused) return;
+    this.#clock.after(pauseMs, () => {
+      this.#pause(group, earliestMs, latestMs);
+      if (!group.isPaused) this.#scheduleEnd();
     });
   }
 

@@ -328,6 +328,7 @@ class Coordinator implements DatabaseWithJobs {
     if (operation.describesCatalog === true) await Promise.all([confirmation, this.#freshness.current()]);
     else if (confirmation !== undefined) await confirmation;
     let services = inRegion;
+    let hasWaited = confirmation !== undefined;
     if (context.authorize !== undefined) {
       const tables = new AuthorizedTables(
         services.tables,
@@ -335,6 +336,7 @@ class Coordinator implements DatabaseWithJobs {
         context.authorize,
       );
       const admission = tables.admit();
+      hasWaited ||= admission !== undefined;
       if (admission !== undefined) await admission;
       services = { ...services, tables };
     }
@@ -342,10 +344,13 @@ class Coordinator implements DatabaseWithJobs {
       this.#requireRoom(context);
     const { generation } = this.#services.tables;
     try {
-      return await operation.run(request, context, services);
+      // The step that started the request has ended with its first wait, which a client can cause by naming a missing table.
+      return await (hasWaited
+        ? services.sliceOf(context).run(() => operation.run(request, context, services))
+        : operation.run(request, context, services));
     } catch (error) {
       if (!(await wasCatalogStale(error, context, services.tables, generation))) throw error;
-      return await operation.run(request, context, services);
+      return await services.sliceOf(context).run(() => operation.run(request, context, services));
     }
   }
 

@@ -36,11 +36,17 @@ export class MemoryShares {
     if (share !== undefined) share.bytes += byBytes;
   }
 
-  /** Returns the oldest group of the principal that holds most, if that is more than the principal of `group` asks to hold. */
+  /**
+   * Returns the oldest group of the principal that holds most, if that would still hold as much as the principal of `group` asks
+   * for. A group can be most of what it holds. That one is given up only to a principal that asks for less than a third as much.
+   */
   toEvictFor(group: Group, moreBytes: number): Group | undefined {
     const own = this.#shares.get(group.principal)!;
     let largest = own;
     for (const share of this.#shares.values()) if (share.bytes > largest.bytes) largest = share;
-    return largest.bytes > own.bytes + moreBytes ? largest.groups.values().next().value : undefined;
+    const oldest = largest.groups.values().next().value!;
+    const askedBytes = own.bytes + moreBytes;
+    const isFair = askedBytes <= largest.bytes - oldest.countedBytes || 3 * askedBytes < largest.bytes;
+    return isFair ? oldest : undefined;
   }
 }

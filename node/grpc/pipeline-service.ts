@@ -253,7 +253,7 @@ class PipelineStream {
           );
         },
         (thrown: CoveyError) => {
-          const error = errorMessage(thrown);
+          const error = this.#slice.begin(() => errorMessage(thrown));
           // Charge the error details to memory too, because a failed condition check can return items.
           this.#hold(holdResponse(responses, thrown.message.length + (error.details?.length ?? 0)));
           this.#finish({ id: call.id!, error }, call);

@@ -476,7 +476,11 @@ export class DynamoDbHandler {
     const error = await this.#attempts.failed({ input: exchange.input, ...attempt }, cause);
     recorder.countError(countedCodeOf(error));
     if (exchange.iam !== undefined) return formFailure(error, exchange.requestId);
-    const { status, body } = errorResponse(error);
+    // Its details can be whole items.
+    const { status, body } =
+      error.details === undefined
+        ? errorResponse(error)
+        : this.#options.scheduler.sliceOf(ownerOf(exchange.auth)).measure(() => errorResponse(error));
     return { status, body, contentType, headers: NO_HEADERS };
   }
 

@@ -59,7 +59,9 @@ export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbSe
     { handler, unauthenticated, clock, scheduler, limits },
     () => handedOver++,
   );
-  const acceptor = options.tls && new TlsAcceptor(server, options.tls, "http/1.1", unauthenticated);
+  const acceptor =
+    options.tls &&
+    new TlsAcceptor(server, options.tls, "http/1.1", unauthenticated, scheduler.ownSlice("handshakes"));
   unauthenticated.watch(server);
   registerMetrics(metrics, server, handler, () => handedOver);
   let shared: SharedPort | undefined;

@@ -63,10 +63,11 @@ export class BoundedReads implements Pick<Database, "operations" | "execute"> {
   }
 
   async #read(bytes: number, context: RequestContext, read: () => Promise<Uint8Array>): Promise<Uint8Array> {
-    if (this.#waiting.size > 0 || !this.#hasRoom(bytes)) await this.#turn(bytes, context);
+    const mustWait = this.#waiting.size > 0 || !this.#hasRoom(bytes);
+    if (mustWait) await this.#turn(bytes, context);
     else this.#memory.add(bytes);
     try {
-      return await read();
+      return await (mustWait && context.slice !== undefined ? context.slice.measure(read) : read());
     } finally {
       this.#memory.release(bytes);
       this.#beginNext();

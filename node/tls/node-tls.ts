@@ -3,7 +3,6 @@ import type { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
 import { NodeCertificates } from "../../access/tls/node-certificates.js";
 import type { Clock } from "../../core/clock.js";
 import type { NodeId, StoreId } from "../../core/ids.js";
-import type { Scheduler } from "../../core/scheduler.js";
 import type { NodeConfig } from "../config/settings.js";
 import { hostsOf } from "../known-hosts.js";
 import type { Logger } from "../logging.js";
@@ -15,7 +14,6 @@ export interface NodeTls {
   readonly operator?: OperatorCertificate | undefined;
   readonly handshakeTimeoutMs: number;
   readonly clock: Clock;
-  readonly scheduler: Scheduler;
   readonly logger: Logger;
 }
 
@@ -23,13 +21,12 @@ interface NodeTlsOptions {
   readonly config: NodeConfig;
   readonly directory: { readonly nodeId: NodeId; readonly storeId: StoreId };
   readonly clock: Clock;
-  readonly scheduler: Scheduler;
   readonly logger: Logger;
 }
 
 /** Resolves to undefined if TLS is off. Rejects with StartError. */
 export async function openTls(
-  { config, directory: { nodeId, storeId }, clock, scheduler, logger }: NodeTlsOptions,
+  { config, directory: { nodeId, storeId }, clock, logger }: NodeTlsOptions,
   secrets: ClusterSecrets | undefined,
 ): Promise<NodeTls | undefined> {
   if (!config.tls) return undefined;
@@ -42,7 +39,6 @@ export async function openTls(
     operator: hasFiles ? await OperatorCertificate.open({ tlsCertFile, tlsKeyFile }, logger) : undefined,
     handshakeTimeoutMs: config.httpHeadersTimeoutMs,
     clock,
-    scheduler,
     logger,
   };
 }

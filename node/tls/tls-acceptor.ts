@@ -22,6 +22,8 @@ const HANDSHAKE_RECORD = 0x16;
 const REFUSAL_LOG_MS = 1_000;
 /** About how long a handshake takes. Node.js does that work in later ticks, where it cannot be measured. */
 const HANDSHAKE_MS = 1;
+/** A handshake waits no longer for its turn. Otherwise anyone could keep clients out with a long queue. */
+const WAIT_MS_MAX = 1_500;
 
 const HINT = 'This port uses TLS: use https://, and trust the certificates that "covey ca" prints';
 /** Error body sent to plaintext clients. SDKs read `__type` and `message`, and admin clients read `error`. */
@@ -44,25 +46,28 @@ export class TlsAcceptor {
   readonly #unauthenticated: UnauthenticatedConnections | undefined;
   readonly #tls: NodeTls;
   readonly #protocol: Protocol;
-  /** Each protocol has its own, so that the links of peers do not wait behind a burst of SDK connections. */
-  readonly #slice: TimeSlice;
+  readonly #slice: TimeSlice | undefined;
   readonly #handOver: (socket: TLSSocket) => void;
   /** Keyed by `connectionKey`, oldest first. */
   readonly #handshakes = new Map<string, Handshake>();
   #terminator: { own: IssuedCertificate; operator: KeyPair | undefined; server: Server } | undefined;
   #refusalLoggedMs = -Infinity;
 
-  /** Takes over the current `connection` listeners of `server`, which must not have accepted a connection yet. */
+  /**
+   * Takes over the current `connection` listeners of `server`, which must not have accepted a connection yet. With `slice`,
+   * handshakes wait for its time. Give none to a port that peers or probes use.
+   */
   constructor(
     server: Server,
     tls: NodeTls,
     protocol: Protocol,
     unauthenticated?: UnauthenticatedConnections,
+    slice?: TimeSlice,
   ) {
     this.#unauthenticated = unauthenticated;
     this.#tls = tls;
     this.#protocol = protocol;
-    this.#slice = tls.scheduler.ownSlice(`${protocol} handshakes`);
+    this.#slice = slice;
     const listeners = server.listeners("connection");
     this.#handOver = (socket) => listeners.forEach((listener) => listener.call(server, socket));
     server.removeAllListeners("connection");
@@ -86,14 +91,28 @@ export class TlsAcceptor {
       cancelTimeout();
       if (this.#handshakes.get(key)?.socket === socket) this.#handshakes.delete(key);
     });
-    socket.once("readable", () => void this.#slice.run(() => this.#begin(socket)));
+    socket.once("readable", () => this.#beginInTurn(socket));
+  }
+
+  #beginInTurn(socket: Socket): void {
+    const slice = this.#slice;
+    if (slice === undefined) return this.#begin(socket);
+    let isDue = true;
+    const begin = (): void => {
+      if (!isDue) return;
+      isDue = false;
+      cancel();
+      slice.spend(HANDSHAKE_MS);
+      this.#begin(socket);
+    };
+    const cancel = this.#tls.clock.after(WAIT_MS_MAX, begin);
+    void slice.run(begin);
   }
 
   #begin(socket: Socket): void {
     if (socket.destroyed) return;
     const bytes = socket.read() as Buffer | null;
     if (bytes?.[0] === HANDSHAKE_RECORD) {
-      this.#slice.spend(HANDSHAKE_MS);
       socket.unshift(bytes);
       this.#currentTerminator().emit("connection", socket);
     } else if (bytes === null) {

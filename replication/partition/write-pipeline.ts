@@ -65,13 +65,19 @@ class Passed {
   readonly #principals = new Set<string>();
   readonly #items = new Set<string>();
 
-  add({ write, mapKeys }: Admitted): void {
-    this.#principals.add(write.request.slice.principal);
+  /** A write that waits only for another principal's write to its item does not hold up its own principal's others. */
+  add(admitted: Admitted): void {
+    const { write, mapKeys } = admitted;
+    if (!this.#hasItemOf(admitted)) this.#principals.add(write.request.slice.principal);
     for (const key of mapKeys) if (key.charCodeAt(0) === RecordKind.item) this.#items.add(key);
   }
 
-  holdsUp({ write, mapKeys }: Admitted): boolean {
-    return this.#principals.has(write.request.slice.principal) || mapKeys.some((key) => this.#items.has(key));
+  holdsUp(admitted: Admitted): boolean {
+    return this.#principals.has(admitted.write.request.slice.principal) || this.#hasItemOf(admitted);
+  }
+
+  #hasItemOf({ mapKeys }: Admitted): boolean {
+    return mapKeys.some((key) => this.#items.has(key));
   }
 }
 
@@ -187,8 +193,8 @@ export class WritePipeline {
   }
 
   /**
-   * Evaluates the writes that are ready, as far as their principals have time. A write passes only those of other principals
-   * to other items (S23). Call at the end of a turn, before taking the replica's output.
+   * Evaluates the writes that are ready, as far as their principals have time. Writes to one item keep their order
+   * (S23). Call at the end of a turn, before taking the replica's output.
    */
   evaluate(): void {
     if (this.#ready && this.#waiting.length > 0)

@@ -12,11 +12,12 @@ import {
   type CoveyError,
   type ErrorCode,
 } from "../../core/errors.js";
-import type { LogIndex, NodeId, PartitionId } from "../../core/ids.js";
+import { SYSTEM_PARTITION, type LogIndex, type NodeId, type PartitionId } from "../../core/ids.js";
 import type { PartitionMap } from "../../core/partition-map.js";
 import { nextBetween } from "../../core/random.js";
 import { reached } from "../../core/reached.js";
 import type { ZonePreference } from "../../core/zone-preference.js";
+import type { TimeSlice } from "../../core/scheduler.js";
 import { majorityOf, votersOf, type Configuration } from "../../ring/configuration.js";
 import type { NodeContext, NodeParts } from "../context/node-context.js";
 import type { CachedView } from "../machine.js";
@@ -80,7 +81,7 @@ export class ClientRequests {
       depth,
       session: options.session,
       trace: options.trace,
-      slice: options.slice ?? this.options.scheduler.own,
+      slice: options.slice ?? this.#ownSliceFor(partition),
     });
   }
 
@@ -109,7 +110,7 @@ export class ClientRequests {
       depth,
       session,
       trace,
-      slice: options.slice ?? this.options.scheduler.own,
+      slice: options.slice ?? this.#ownSliceFor(partition),
       readHere: options.readHere,
     });
   }
@@ -160,6 +161,12 @@ export class ClientRequests {
   /** Returns the highest index in the partition that was acknowledged by this node or to this session. */
   #writtenTo(partition: PartitionId, session: Session | undefined): LogIndex {
     return Math.max(this.#acknowledged.get(partition) ?? 0, session?.writtenTo(partition) ?? 0);
+  }
+
+  /** Changes of tables and of the topology must not pause along with the node's jobs. */
+  #ownSliceFor(partition: PartitionId): TimeSlice {
+    const { scheduler } = this.options;
+    return partition === SYSTEM_PARTITION ? scheduler.ownSlice("system") : scheduler.own;
   }
 
   #deadline(deadlineMs: number | undefined): number {

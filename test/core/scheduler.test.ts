@@ -74,6 +74,18 @@ it("long steps get a quarter of the time while a light principal uses the node, 
   expect(slices.map(({ usedMs }) => Math.round(usedMs / 1_250))).toEqual([1, 4, 4]);
 });
 
+it("a principal that sends a request now and then takes little from one with long steps", async () => {
+  const node = new Node();
+  const heavy = node.work("heavy", 40);
+  let dueMs = 0;
+  await node.run(10_000, () => {
+    if (node.clock.nowMs < dueMs) return;
+    dueMs = node.clock.nowMs + 500;
+    node.scheduler.sliceOf("rare").spend(0.01);
+  });
+  expect(heavy.usedMs).toBeGreaterThan(8_500);
+});
+
 it("very long steps leave gaps even if no other principal uses the node", async () => {
   const node = new Node();
   const slice = node.work("heavy", 500);

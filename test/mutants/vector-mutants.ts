@@ -124,13 +124,13 @@ export const VECTOR_MUTANTS: readonly Mutant[] = [
   mutant(
     "V10",
     "a principal keeps all the memory that it searches",
-    patch(SHARES, "largest.bytes > own.bytes + moreBytes", "false"),
+    patch(SHARES, "return isFair ?", "return false ?"),
   ),
   mutant(
     "V10",
     "a principal takes memory from one that holds less",
     patch(SHARES, "share.bytes > largest.bytes", "share !== own"),
-    patch(SHARES, "largest.bytes > own.bytes + moreBytes", "largest !== own"),
+    patch(SHARES, "return isFair ?", "return largest !== own ?"),
   ),
   mutant(
     "V11",

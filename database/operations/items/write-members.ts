@@ -112,7 +112,7 @@ export async function writeItem(
   command: ItemWriteCommand,
   { access, address }: { readonly access: Access; readonly address: ItemAddress },
   context: RequestContext,
-  { partitions, synchronousIndexes, capacity }: Services,
+  { partitions, synchronousIndexes, capacity, sliceOf }: Services,
 ): Promise<Written> {
   const { table } = access;
   const encoded = encodeItemCommand(sharingBudget(command, context.sharedBy), table.keyring?.lookup);
@@ -123,7 +123,8 @@ export async function writeItem(
   const indexUnits = result.kind === "written" ? result.indexUnits : undefined;
   capacity.charge(access, { table, tableUnits: writtenUnits(result), indexUnits });
   countWritten(context, command, result);
-  const written = expectWritten(result);
+  // The error for a failed condition may have to parse the whole item.
+  const written = result.kind === "written" ? result : sliceOf(context).measure(() => expectWritten(result));
   if (synchronousIndexes.mustWait(table, written)) {
     if (context.awaitedKeys === undefined) await synchronousIndexes.wait([command.key], context);
     else context.awaitedKeys.push(command.key);

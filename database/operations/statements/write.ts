@@ -52,7 +52,9 @@ export async function runWriteStatement(
 ): Promise<Written> {
   const more = { ReturnValues: returns, ...(asked !== undefined && { ReturnConsumedCapacity: asked }) };
   const body = await responseOf(action, more, context, services);
-  const { Attributes: item, ConsumedCapacity: capacity } = JSON.parse(Buffer.from(body).toString("utf8")) as {
+  const { Attributes: item, ConsumedCapacity: capacity } = services
+    .sliceOf(context)
+    .measure((): unknown => JSON.parse(Buffer.from(body).toString("utf8"))) as {
     readonly Attributes?: Item;
     readonly ConsumedCapacity?: ConsumedCapacity;
   };

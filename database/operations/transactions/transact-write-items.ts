@@ -174,7 +174,11 @@ export async function runTransaction(
     if (result !== undefined) countWritten(context, writes[i]!.command, result);
   }
   if (!isCommitted)
-    throw canceled(writes.map(({ table, command }, i) => reasonOf(openResult(table, command, results![i]!))));
+    throw services
+      .sliceOf(context)
+      .measure(() =>
+        canceled(writes.map(({ table, command }, i) => reasonOf(openResult(table, command, results![i]!)))),
+      );
   const written = results?.map(decodeWriteResult).filter((result) => result.kind === "written");
   const awaitedKeys = writes
     .filter(({ table, isCheck }, i) => !isCheck && synchronousIndexes.mustWait(table, written?.[i]))

@@ -2,7 +2,15 @@
 import { expect, it, vi } from "vitest";
 import { Scheduler } from "../../../core/scheduler.js";
 import { operationNamed } from "../../../database/operations/index.js";
+import { SingleNode } from "../../support/single-node.js";
+import { createTable } from "../../support/tables.js";
 import { nodeFor, samples } from "../compatibility/samples.js";
+
+const FAILING = {
+  TableName: "Things",
+  Key: { pk: { S: "a" } },
+  ConditionExpression: "attribute_not_exists(pk)",
+};
 
 it("every operation on items names its principal in each request to a partition", async () => {
   const named = new Set<string>();
@@ -24,3 +32,29 @@ it("every operation on items names its principal in each request to a partition"
     expect.arrayContaining(["PutItem", "TransactWriteItems", "SearchVectors", "GetRecords"]),
   );
 });
+
+it.each<[string, string, object]>([
+  ["names a missing table", "DeleteItem", { TableName: "Missing", Key: { pk: { S: "a" } } }],
+  ["fails its condition", "DeleteItem", { ...FAILING, ReturnValuesOnConditionCheckFailure: "ALL_OLD" }],
+  [
+    "is canceled",
+    "TransactWriteItems",
+    { TransactItems: [{ Delete: { ...FAILING, ReturnValuesOnConditionCheckFailure: "ALL_OLD" } }] },
+  ],
+  [
+    "returns an item",
+    "ExecuteStatement",
+    { Statement: "DELETE FROM Things WHERE pk = 'a' RETURNING ALL OLD *" },
+  ],
+])(
+  "the coordinator's work after a wait counts as the principal's time if the request %s",
+  async (_, operation, input) => {
+    const node = new SingleNode({ partitionCount: 1 });
+    await createTable(node, "Things", "pk:S");
+    await node.run("PutItem", { TableName: "Things", Item: FAILING.Key });
+    const slice = new Scheduler(node.clock).sliceOf("alice");
+    const measure = vi.spyOn(slice, "measure");
+    await Promise.allSettled([node.run(operation, input, { slice, authorize: () => undefined })]);
+    expect(measure).toHaveBeenCalled();
+  },
+);

@@ -66,6 +66,14 @@ it("a group that has grown counts with its new size, and is evicted even if it i
   expect([node.heldBy("alice").length, node.heldBy("mallory").length]).toEqual([2, 0]);
 });
 
+it("a large group is not evicted for a principal that already has a fair part of the memory", async () => {
+  const node = new SharedNode();
+  await fillGroup(node, "alice0", 6);
+  expect(await searchesInMemory(node, "alice", "alice0")).toBe(true);
+  expect(await node.searchAll("mallory", 9)).toBe(3);
+  expect(node.heldBy("alice")).toEqual(["alice0"]);
+});
+
 it("groups count only against the principal that searched them last", async () => {
   const node = new SharedNode();
   await node.searchAll("alice", 9);

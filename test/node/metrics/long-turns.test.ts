@@ -63,7 +63,7 @@ it.each([
 it("adds up many short handshakes", async () => {
   const node = new Node();
   node.request("light", 10);
-  for (let i = 0; i < LONG_MS; i++) node.scheduler.ownSlice("h2 handshakes").spend(1);
+  for (let i = 0; i < LONG_MS; i++) node.scheduler.ownSlice("handshakes").spend(1);
   await node.sample();
   expect(node.warnings).toMatchObject([{ cause: "handshakes" }]);
 });

@@ -16,7 +16,6 @@ import type { NodeTls } from "../../../node/tls/node-tls.js";
 import type { OperatorCertificate } from "../../../node/tls/operator-certificate.js";
 import { TlsAcceptor } from "../../../node/tls/tls-acceptor.js";
 import type { VersionRange } from "../../../core/version.js";
-import { Scheduler } from "../../../core/scheduler.js";
 
 export const CLUSTER = "c1";
 
@@ -78,7 +77,6 @@ export class PeerNode {
       certificates,
       operator,
       clock: this.clock,
-      scheduler: new Scheduler(this.clock),
       logger,
       handshakeTimeoutMs: 60_000,
     };

@@ -18,17 +18,20 @@ import { TlsAcceptor } from "../../../node/tls/tls-acceptor.js";
 import { needs } from "../../harness/requirements.js";
 import { SteppedClock } from "../http/stepped-clock.js";
 import { operatorFiles, SILENT, temporaryFile, tlsOf } from "./fixture.js";
-import { Scheduler, TimeSlice } from "../../../core/scheduler.js";
+import { Scheduler, type TimeSlice } from "../../../core/scheduler.js";
 import { ManualClock } from "../../support/manual-clock.js";
 
 const [OLD, NEW] = [new ClusterSecret(), new ClusterSecret()];
 
 /** Starts a server. The returned function sends a request and resolves to the access key that signed it. */
-async function serve(tls?: NodeTls): Promise<(connection: Connection, host?: string) => Promise<string>> {
+async function serve(
+  tls?: NodeTls,
+  slice?: TimeSlice,
+): Promise<(connection: Connection, host?: string) => Promise<string>> {
   const server = createServer(({ headers }, response) =>
     response.end(/Credential=(\w+)/.exec(headers.authorization ?? "")?.[1]),
   );
-  if (tls !== undefined) new TlsAcceptor(server, tls, "http/1.1");
+  if (tls !== undefined) new TlsAcceptor(server, tls, "http/1.1", undefined, slice);
   await once(server.listen(0, "127.0.0.1"), "listening");
   onTestFinished(() => void server.close());
   const { port } = server.address() as AddressInfo;
@@ -132,20 +135,18 @@ it("the gRPC client rejects a server certificate that does not match the expecte
   expect(await call()).toMatch(/does not match certificate/);
 });
 
-it("handshakes wait until they have time, and each one uses some", async () => {
-  const clock = new ManualClock();
-  const scheduler = new Scheduler(clock);
-  const spend = vi.spyOn(TimeSlice.prototype, "spend");
-  const nextTurn = vi.spyOn(TimeSlice.prototype, "nextTurn");
-  onTestFinished(() => void vi.restoreAllMocks());
-  const signer = await serve(tlsOf(new ClusterSecrets([OLD]), { scheduler }));
-  scheduler.ownSlice("http/1.1 handshakes").spend(1_000);
+it.each(["they have time", "they have waited too long"])("handshakes wait until %s", async (until) => {
+  const [schedulerClock, clock] = [new ManualClock(), new ManualClock()];
+  const slice = new Scheduler(schedulerClock).ownSlice("handshakes");
+  const nextTurn = vi.spyOn(slice, "nextTurn");
+  const signer = await serve(tlsOf(new ClusterSecrets([OLD]), { clock }), slice);
+  slice.spend(1_000);
   const response = signer(
     Connection.of({ clusterSecretFile: fileWith(OLD.toLine()) }, { COVEY_TLS: "true" }),
   );
   await expect.poll(() => nextTurn.mock.calls.length, { timeout: 10_000 }).toBe(1);
-  expect(spend).toHaveBeenCalledTimes(1);
-  clock.advance(1_000);
+  expect(slice.usedMs).toBe(1_000);
+  (until === "they have time" ? schedulerClock : clock).advance(2_000);
   await response;
-  expect(spend).toHaveBeenCalledTimes(2);
+  expect(slice.usedMs).toBe(1_001);
 });

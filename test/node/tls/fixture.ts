@@ -7,7 +7,6 @@ import { onTestFinished } from "vitest";
 import type { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { NodeCertificates, type NodeCertificatesOptions } from "../../../access/tls/node-certificates.js";
 import { SystemClock } from "../../../core/system.js";
-import { Scheduler } from "../../../core/scheduler.js";
 import type { NodeTls } from "../../../node/tls/node-tls.js";
 
 export const DAY_MS = 24 * 3_600_000;
@@ -34,7 +33,6 @@ export function tlsOf(secrets: ClusterSecrets, more: Partial<NodeTls> = {}): Nod
   return {
     certificates: certificatesOf("b", secrets),
     clock: new SystemClock(),
-    scheduler: new Scheduler(new SystemClock()),
     logger: SILENT,
     handshakeTimeoutMs: DAY_MS,
     ...more,

@@ -56,7 +56,7 @@ test("a write passes the writes of a principal without time, unless one of them 
     leader.add("z", light),
   ];
   await leader.finish();
-  expect(writes.map(results)).toEqual([[], done(null), [], []]);
+  expect(writes.map(results)).toEqual([[], done(null), [], done(null)]);
   leader.endPauses();
   await leader.finish();
   await leader.finish();

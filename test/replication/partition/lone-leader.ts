@@ -164,6 +164,7 @@ export class Leader {
   }
 
   endPauses(): void {
+    this.nowMs += 2_000;
     for (const end of this.#pauses.splice(0)) end();
   }
 
