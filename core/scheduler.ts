@@ -32,6 +32,7 @@ const HEAVY_MS = 50;
 const PAUSE_FACTOR = 3;
 /** That pause ends once no other client has been seen for this long. So a rare request costs the principal little. */
 const QUIET_MS = 30;
+const READ_MS = 2;
 /** Every principal pauses for as long as its overrun exceeds this, so that the node still answers its peers. */
 const OVERRUN_MS_MAX = 50;
 const PAUSE_MS_MAX = 2_000;
@@ -312,12 +313,10 @@ class RunQueue {
     short.usedMs = long.usedMs = 0;
     group.isActive = group.isWaiting;
     if (overrunMs === 0 || group.isPaused) return;
-    const endMs = (pauseMs: number): number => nowMs + Math.min(pauseMs, PAUSE_MS_MAX);
-    this.#pause(
-      group,
-      endMs(overrunMs - OVERRUN_MS_MAX),
-      endMs(group.isYielding ? PAUSE_FACTOR * overrunMs : 0),
-    );
+    const longestMs = group.isYielding ? PAUSE_FACTOR * overrunMs : 0;
+    // Requests that arrived during the long step may not have been read yet.
+    const shortestMs = Math.max(overrunMs - OVERRUN_MS_MAX, Math.min(longestMs, READ_MS));
+    this.#pause(group, nowMs + Math.min(shortestMs, PAUSE_MS_MAX), nowMs + Math.min(longestMs, PAUSE_MS_MAX));
   }
 
   /** Pauses the group until `earliestMs`, and then until `latestMs` as long as other clients are seen. */

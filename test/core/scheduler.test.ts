@@ -74,6 +74,16 @@ it("long steps get a quarter of the time while a light principal uses the node, 
   expect(slices.map(({ usedMs }) => Math.round(usedMs / 1_250))).toEqual([1, 4, 4]);
 });
 
+it("a long step at the very end of a turn pauses too, although no request could be read during it", async () => {
+  const { clock, scheduler } = new Node();
+  const [heavy, light] = [scheduler.sliceOf("heavy"), scheduler.sliceOf("light")];
+  light.spend(0.01);
+  heavy.begin(() => (clock.nowMs += 52));
+  await setImmediate();
+  for (let ms = 0; ms < 100; ms++, clock.advance(1)) light.spend(0.01);
+  expect(heavy.canBegin).toBe(false);
+});
+
 it("a principal that sends a request now and then takes little from one with long steps", async () => {
   const node = new Node();
   const heavy = node.work("heavy", 40);
