@@ -32,6 +32,7 @@ const HEAVY_MS = 50;
 const PAUSE_FACTOR = 3;
 /** That pause ends once no other client has been seen for this long. So a rare request costs the principal little. */
 const QUIET_MS = 30;
+/** But it lasts this long, because requests that arrived during the long step may not have been read yet. */
 const READ_MS = 2;
 /** Every principal pauses for as long as its overrun exceeds this, so that the node still answers its peers. */
 const OVERRUN_MS_MAX = 50;
@@ -314,7 +315,6 @@ class RunQueue {
     group.isActive = group.isWaiting;
     if (overrunMs === 0 || group.isPaused) return;
     const longestMs = group.isYielding ? PAUSE_FACTOR * overrunMs : 0;
-    // Requests that arrived during the long step may not have been read yet.
     const shortestMs = Math.max(overrunMs - OVERRUN_MS_MAX, Math.min(longestMs, READ_MS));
     this.#pause(group, nowMs + Math.min(shortestMs, PAUSE_MS_MAX), nowMs + Math.min(longestMs, PAUSE_MS_MAX));
   }

@@ -18,6 +18,8 @@ const MS_PER_COST = 0.25;
 const LARGE_COST = 15;
 /** How far an estimate moves toward each new result. */
 const LEARNING_RATE = 1 / 16;
+/** One item counts for no more time than this. Otherwise a pause of the process would make cheap requests look large. */
+const ITEM_MS_MAX = 50;
 /** For how many tables a principal's estimates are remembered. */
 const ESTIMATES_MAX = 4_096;
 /** Principals without requests in flight are forgotten once there are this many. */
@@ -219,7 +221,7 @@ export class Ticket {
   finish(resultBytes: number): void {
     const { itemCount, slice } = this.#request;
     const estimate = this.#estimate;
-    estimate.ms += (slice.usedMs / itemCount - estimate.ms) * LEARNING_RATE;
+    estimate.ms += (Math.min(slice.usedMs / itemCount, ITEM_MS_MAX) - estimate.ms) * LEARNING_RATE;
     if (resultBytes > 0) {
       estimate.bytes +=
         (resultBytes / itemCount - estimate.bytes) * (estimate.isMeasured ? LEARNING_RATE : 1);

@@ -211,6 +211,13 @@ describe("admission control's estimate of a request's cost", () => {
     expect(started(server.sendMany(100))).toBe(2);
   });
 
+  it("hardly grows after one request during which the process was paused", async () => {
+    const server = new Server();
+    server.send({ workMs: 3_000, measuredPart: 1 });
+    await server.run(3_001);
+    expect(started(server.sendMany(100))).toBeGreaterThan(16);
+  });
+
   it("depends on the size of earlier results for the same table and operation", async () => {
     const server = new Server();
     const get = { operation: "GetItem", isRead: true };
