@@ -27,7 +27,7 @@ const FEW_OPERATIONS = 200;
 const SCRUB_MS = 1_500;
 const SCRUB_REPLY_MS = 4_000;
 
-export function drawShape(random: Random): Shape {
+export function drawShape(random: Random, mayHaveLongSteps = true): Shape {
   const chance = (probability: number): boolean => random.next() < probability;
   const nodeCount = chance(0.65) ? 3 : 5;
   const replicationFactor = nodeCount === 5 && chance(0.3) ? 5 : 3;
@@ -69,6 +69,6 @@ export function drawShape(random: Random): Shape {
       quorumReadAfterMs: chance(0.5) ? 20 : 500,
       ...windows,
     },
-    hasLongSteps: chance(0.25),
+    hasLongSteps: mayHaveLongSteps && chance(0.25),
   };
 }

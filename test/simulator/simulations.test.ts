@@ -72,7 +72,7 @@ const CASES: readonly (readonly [Simulation, seeds: number, work: Readonly<Recor
     30,
     { "upgrade: finished amid faults": 1 / 3, "upgrade: rollbacks": 1 / 3, "upgrade: refused starts": 1 / 3 },
   ],
-  ["splits", 24, { "splits: seals amid faults": 5 / 6, "splits: cancels": 0, crashInSplit: 0 }],
+  ["splits", 28, { "splits: seals amid faults": 5 / 6, "splits: cancels": 0, crashInSplit: 0 }],
   [
     "vectors",
     8,

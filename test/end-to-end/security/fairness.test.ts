@@ -43,6 +43,7 @@ function useTenants(options: LocalNodesOptions) {
         endpoints: nodes().grpc,
         tls: { ca: ca! },
         credentials,
+        attemptTimeoutMs: 10_000,
         retryPolicy: { attemptsMax: 1, delayMsMin: 1, delayMsMax: 1 },
       });
     }
@@ -127,7 +128,13 @@ describe("with large, equally near rows", needs("linux"), () => {
   it("a burst of costly searches after cheap ones does not hold up another user", async () => {
     await clients.light.raw("CreateTable", { ...createTableInput, TableName: TABLES.quiet });
     for (const [operation, input] of nearItemRequests()) await clients.heavy.raw(operation, input);
-    for (let i = 0; i < 20; i++) await send(clients.heavy, LOADS.cheapSearch.request());
+    // The first ones may time out while the index loads.
+    const isServed = (): Promise<boolean> =>
+      send(clients.heavy, LOADS.cheapSearch.request()).then(
+        () => true,
+        () => false,
+      );
+    for (let i = 0; i < 20; i++) await until("a cheap search is served", isServed);
     expect(await tenants.longestWaitBeside(LOADS.nearSearch, 250)).toBeLessThan(WAIT_CPU_MS_MAX);
   });
 });

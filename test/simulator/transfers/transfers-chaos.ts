@@ -86,7 +86,8 @@ export async function runTransfersChaos(options: SeedOptions): Promise<SeedRepor
  * leave the partition without a majority.
  */
 function shapeOf(random: Random): Shape {
-  const { settings, ...shape } = drawShape(random);
+  // Transfers do not run in the scheduler's steps.
+  const { settings, ...shape } = drawShape(random, false);
   const hasBadDisk = random.next() < 0.6;
   return {
     ...shape,
