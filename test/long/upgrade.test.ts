@@ -1,7 +1,7 @@
 /**
- * Goal: a user of release 0.1.0 gets to this release and its features without a stop, and can roll back on the way.
- * Method: three secured nodes of the real 0.1.0, with indexes, a stream, a sink, PITR and a user, follow docs/upgrades.md under load.
- * The `CoveyClient` of 0.1.0 and an AWS SDK run throughout with their default retries, and must never see an error.
+ * Goal: a user of release 0.2.0 gets to this release and its features without a stop, and can roll back on the way.
+ * Method: three secured nodes of the real 0.2.0, with indexes, a stream, a sink, PITR and a user, follow docs/upgrades.md under load.
+ * The `CoveyClient` of 0.2.0 and an AWS SDK run throughout with their default retries, and must never see an error.
  */
 import { cpSync } from "node:fs";
 import { join } from "node:path";
@@ -10,7 +10,7 @@ import { DynamoDB } from "@aws-sdk/client-dynamodb";
 import { IAM } from "@aws-sdk/client-iam";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import type * as client from "../../client/index.js";
-import { VERSION } from "../../core/version.js";
+import { CLUSTER_VERSIONS, VERSION } from "../../core/version.js";
 import { TABLE } from "../chaos/load/table.js";
 import { enableRecovery, untilRestorable, useBackupCluster } from "../end-to-end/backup/harness.js";
 import { balancedClient } from "../end-to-end/support/balanced-client.js";
@@ -26,7 +26,7 @@ import { LocalNodes, MAIN } from "../support/local-nodes.js";
 import { Receiver } from "../support/receiver.js";
 import { signIn, type Access } from "../support/signed-fetch.js";
 import { tableRequest } from "../support/tables.js";
-import { buildFirstRelease } from "./growth/first-release.js";
+import { buildRelease } from "./old-releases.js";
 import { addReplica, Documents, DOCUMENTS } from "./workloads/documents.js";
 import { Ledger, LEDGER } from "./workloads/ledger.js";
 import { say } from "./workloads/say.js";
@@ -39,7 +39,7 @@ let scratch: TemporaryDirectory;
 let old: string;
 beforeAll(async () => {
   scratch = new TemporaryDirectory("covey-release-");
-  old = await buildFirstRelease(process.env["TEST_OLD_BUILD"] ?? scratch.path);
+  old = await buildRelease("0.2.0", scratch.path);
   programs.fill(old);
 });
 afterAll(() => scratch.remove());
@@ -50,7 +50,7 @@ const cluster = useBackupCluster({
 });
 
 it(
-  "a secured cluster of 0.1.0 is upgraded, rolled back, upgraded, split and given a region under load",
+  "a secured cluster of 0.2.0 is upgraded, rolled back, upgraded, split and given a region under load",
   { timeout: 3_600_000 },
   async () => {
     const { nodes, db } = cluster();
@@ -92,13 +92,13 @@ it(
       return second;
     };
 
-    await step("release 0.1.0", async () =>
-      expect(await covey("upgrade status")).toContain("All nodes run Covey 0.1.0"),
+    await step("release 0.2.0", async () =>
+      expect(await covey("upgrade status")).toContain("All nodes run Covey 0.2.0"),
     );
     const mixed = await install(MAIN, "upgraded");
     const upgraded = await untilRestorable(db, LEDGER);
     await install(old, "rolled back");
-    await step("0.1.0 restores a point that this release archived", () =>
+    await step("0.2.0 restores a point that this release archived", () =>
       ledger.checkRestore(upgraded).then(say),
     );
     await install(MAIN, "upgraded again");
@@ -107,7 +107,9 @@ it(
     await untilRestorable(db, LEDGER);
     const copy = copyStore();
     await step("the upgrade is finished", () => covey("upgrade finish --yes"));
-    expect(await covey("upgrade status")).toContain(`All nodes run Covey ${VERSION}, at cluster version 2`);
+    expect(await covey("upgrade status")).toContain(
+      `All nodes run Covey ${VERSION}, at cluster version ${CLUSTER_VERSIONS.max}`,
+    );
     await step("the partitions split", async () =>
       expect(await covey("split --yes")).toContain("has 8 partitions"),
     );
@@ -143,7 +145,7 @@ it(
     say(await documents.check());
     for (const second of [mixed, last]) say(await ledger.checkRestore(second));
 
-    say("a new cluster of 0.1.0 restores the copy of the backups");
+    say("a new cluster of 0.2.0 restores the copy of the backups");
     await Promise.all([nodes.stopAll(), others.stopAll()]);
     say(await ledger.checkPoint(LEDGER, copiedSecond, await restoreOld(copy, copiedSecond)));
   },
@@ -157,7 +159,7 @@ function copyStore(): string {
   return copy;
 }
 
-/** Restores the copied backups into a new 0.1.0 cluster, as docs/upgrades.md describes. Resolves to a client for it. */
+/** Restores the copied backups into a new 0.2.0 cluster, as docs/upgrades.md describes. Resolves to a client for it. */
 async function restoreOld(store: string, second: number): Promise<DynamoDB> {
   const nodes = await LocalNodes.prepare({
     count: 1,
@@ -201,7 +203,7 @@ async function createUser(): Promise<Access["credentials"]> {
   return { accessKeyId: AccessKeyId!, secretAccessKey: SecretAccessKey! };
 }
 
-/** Writes and reads messages with the client of 0.1.0, and with an SDK behind a load balancer. */
+/** Writes and reads messages with the client of 0.2.0, and with an SDK behind a load balancer. */
 async function startApplication(credentials: Access["credentials"]) {
   const { nodes } = cluster();
   const { CoveyClient } = (await import(

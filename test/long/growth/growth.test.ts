@@ -20,7 +20,7 @@ import { Receiver } from "../../support/receiver.js";
 import { tableRequest } from "../../support/tables.js";
 import { Ledger, LEDGER } from "../workloads/ledger.js";
 import { say } from "../workloads/say.js";
-import { buildFirstRelease } from "./first-release.js";
+import { buildRelease } from "../old-releases.js";
 import { probeDuring } from "./probe.js";
 
 type Topology = RouteOutput<"topology">;
@@ -34,7 +34,7 @@ const programs = Array<string>(5).fill(MAIN);
 let scratch: TemporaryDirectory;
 beforeAll(async () => {
   scratch = new TemporaryDirectory("covey-release-");
-  programs.fill(await buildFirstRelease(process.env["TEST_OLD_BUILD"] ?? scratch.path), 0, FOUNDERS.length);
+  programs.fill(await buildRelease("0.1.0", scratch.path), 0, FOUNDERS.length);
 });
 afterAll(() => scratch.remove());
 const cluster = useBackupCluster({

@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { CLUSTER_VERSIONS } from "../../../core/version.js";
-import { FIRST_RELEASE_COMMIT } from "../growth/first-release.js";
+import { RELEASE_COMMITS } from "../old-releases.js";
 import { Application, TABLE } from "./application.js";
 import { LONG_STEP, machines, run, setting, until, useFolder, useNamespace, WAIT_S } from "./cluster.js";
 import { image, Release, SMALL } from "./release.js";
@@ -66,6 +66,12 @@ it("a release of 0.1.0 is upgraded, grown and split while clients write", LONG_S
 /** Returns a package with the chart of release 0.1.0. */
 async function firstChart(): Promise<string> {
   const file = join(useFolder(), "covey.tgz");
-  await run("git", ["archive", "--prefix=covey/", "--output", file, `${FIRST_RELEASE_COMMIT}:deploy/chart`]);
+  await run("git", [
+    "archive",
+    "--prefix=covey/",
+    "--output",
+    file,
+    `${RELEASE_COMMITS["0.1.0"]}:deploy/chart`,
+  ]);
   return file;
 }

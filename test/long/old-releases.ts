@@ -1,14 +1,18 @@
-/** Builds release 0.1.0 from the git history, with the packages of its own lock file. */
+/** Builds an earlier release from the git history, with the packages of its own lock file. */
 import { execFile } from "node:child_process";
 import { existsSync, mkdirSync } from "node:fs";
 import { resolve } from "node:path";
 import { promisify } from "node:util";
-import { REPOSITORY } from "../../support/repository.js";
+import { REPOSITORY } from "../support/repository.js";
 
-export const FIRST_RELEASE_COMMIT = "876ecb98527a50ad3b2eccaa9c0995a195fbaf89";
+export const RELEASE_COMMITS = {
+  "0.1.0": "876ecb98527a50ad3b2eccaa9c0995a195fbaf89",
+  "0.2.0": "793996314fa16e663331811dbef3982fad6fe7bd",
+};
 
-/** Builds it in `folder`, unless a build is there. Resolves to the path of its program. */
-export async function buildFirstRelease(folder: string): Promise<string> {
+/** Builds a release below `scratch` or TEST_OLD_BUILD, unless a build is there. Resolves to the path of its program. */
+export async function buildRelease(release: keyof typeof RELEASE_COMMITS, scratch: string): Promise<string> {
+  const folder = resolve(process.env["TEST_OLD_BUILD"] ?? scratch, release);
   const program = resolve(folder, "dist", "covey", "covey.cjs");
   if (existsSync(program)) return program;
   mkdirSync(folder, { recursive: true });
@@ -20,7 +24,7 @@ export async function buildFirstRelease(folder: string): Promise<string> {
     "archive",
     "--output",
     resolve(folder, "sources.tar"),
-    FIRST_RELEASE_COMMIT,
+    RELEASE_COMMITS[release],
   );
   await run("tar", "--extract", "--keep-old-files", "--file", "sources.tar");
   await run("npm", "ci", "--no-audit", "--no-fund");
