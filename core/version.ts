@@ -17,8 +17,11 @@ export interface VersionRange {
 /** The cluster version of all formats that are new in release 0.2. */
 export const CLUSTER_VERSION_0_2 = 2;
 
+/** The cluster version of all formats that are new in release 0.3. */
+export const CLUSTER_VERSION_0_3 = 3;
+
 /** The cluster versions that this build can run at. CONTRIBUTING.md explains when and how to change them. */
-export const CLUSTER_VERSIONS: VersionRange = { min: 1, max: 2 };
+export const CLUSTER_VERSIONS: VersionRange = { min: 1, max: 3 };
 
 export interface Build {
   readonly release: string;

@@ -24,7 +24,13 @@ import {
   type KeysRequest,
   type StatisticsRequest,
 } from "./commands/read-request.js";
-import { encodeIsDelivered, encodeStats, encodeKeys, encodePage } from "./commands/read-result.js";
+import {
+  encodeFoundItems,
+  encodeIsDelivered,
+  encodeStats,
+  encodeKeys,
+  encodePage,
+} from "./commands/read-result.js";
 import { FINISH_BYTES_MAX } from "./commands/size-limits.js";
 import { encodeStreamPage, encodeStreamPlace } from "./commands/stream-request.js";
 import { writeTableIds } from "./commands/table-ids.js";
@@ -217,7 +223,7 @@ class DatabaseMachine implements PartitionMachine {
       case "otherHalf":
         return encodeKeys(await readOtherHalf(request.gte, allRows));
       case "get":
-        return await readStoredItems(request, view, this.#tables, slice);
+        return encodeFoundItems(await readStoredItems(request, view, this.#tables, slice));
       case "page":
         return encodePage(await readPage(request, view, this.#tables, slice));
       case "candidates":

@@ -69,7 +69,13 @@ export class SynchronousIndexes {
   ): Promise<void> {
     const nowMs = this.#clock.monotonicMs();
     const waitMs = Math.max(0, Math.min(DELIVERY_WAIT_MS, (deadlineMs - nowMs) / 2));
-    const options = { consistency: "strong", deadlineMs: nowMs + waitMs, trace, slice } as const;
+    const options = {
+      consistency: "strong",
+      atLeader: true,
+      deadlineMs: nowMs + waitMs,
+      trace,
+      slice,
+    } as const;
     // A read can outlast its deadline, for example while the leader's disk is slow, so we need a timer of our own.
     const replies = await within(this.#clock, waitMs, () =>
       followSplits(this.#partitions, (now) =>

@@ -104,8 +104,8 @@ export interface CachedView extends Pick<PartitionView, "lockOf"> {
   lend<T>(read: () => T): T;
 }
 
-/** A function that serves one read in place of `PartitionMachine.read`. */
-export type ViewRead = (view: PartitionView, slice: TimeSlice) => Promise<Uint8Array>;
+/** A function that serves one read in place of `PartitionMachine.read`. `cached` is the part of `view` that is in memory. */
+export type ViewRead = (view: PartitionView, slice: TimeSlice, cached: CachedView) => Promise<Uint8Array>;
 
 export interface PartitionMachine {
   /**

@@ -11,7 +11,13 @@ import type { Ballot } from "../core/ballot.js";
 import type { ErrorCode, Outcome } from "../core/errors.js";
 import type { Epoch, LogIndex, NodeId, PartitionId } from "../core/ids.js";
 import type { Row } from "../storage/store.js";
-import type { ConsensusMessage, LogEntry, MessageHeader } from "./consensus/messages.js";
+import type {
+  BallotCheck,
+  BallotCheckResult,
+  ConsensusMessage,
+  LogEntry,
+  MessageHeader,
+} from "./consensus/messages.js";
 import type { QuorumReadPart } from "./consensus/quorum-read.js";
 import type { Consistency } from "./partitions.js";
 
@@ -171,6 +177,22 @@ export interface QuorumReadReply extends MessageHeader, QuorumReadPart {
   readonly requestId: number;
 }
 
+/** Asks a peer for its results for the read barriers that began in one turn (R43). Needs cluster version 3. */
+export interface BarrierRequest {
+  readonly kind: "barrierRequest";
+  /** Request id, unique even across restarts of the sender. */
+  readonly requestId: number;
+  /** At most one for each partition. The system group has its own number here (see wire-numbers.ts). */
+  readonly checks: readonly BallotCheck[];
+}
+
+export interface BarrierReply {
+  readonly kind: "barrierReply";
+  readonly requestId: number;
+  /** In the order of the request's checks. */
+  readonly results: readonly BallotCheckResult[];
+}
+
 /** A client's request to one partition, whether handled locally or forwarded. */
 export interface PartitionRequest {
   readonly partition: PartitionId;
@@ -259,4 +281,11 @@ export type PartitionMessage =
   | HintRequest
   | HintsReply;
 
-export type PeerMessage = PartitionMessage | Digest | Forward | ForwardReply | ControlMessage;
+export type PeerMessage =
+  | PartitionMessage
+  | Digest
+  | BarrierRequest
+  | BarrierReply
+  | Forward
+  | ForwardReply
+  | ControlMessage;

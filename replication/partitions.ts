@@ -51,6 +51,8 @@ export const REPEATABLE: WriteOptions = Object.freeze({ operationId: "" });
 
 export interface ReadOptions extends RequestOptions {
   readonly consistency: Consistency;
+  /** Set if only the leader knows a strong read's result. Otherwise any voter may serve it from its rows (R43). */
+  readonly atLeader?: boolean | undefined;
   /**
    * Called instead of the state machine's `read` when the local replica serves the request alone. Called once per
    * attempt.

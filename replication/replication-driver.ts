@@ -17,6 +17,7 @@ import {
 import { OversizedError } from "./message-limits.js";
 import { Arrivals } from "./requests/arrivals.js";
 import { Forwarding } from "./requests/forwarding.js";
+import { BarrierExchange, type BarrierCounters } from "./context/barrier-exchange.js";
 import { CatchUpSlots } from "./context/catch-up-slots.js";
 import { ClientRequests } from "./requests/client-requests.js";
 import { CommitNotices } from "./context/commit-notices.js";
@@ -50,6 +51,8 @@ const UNKNOWN_PARTITION: Configuration = { epoch: 0, voters: [[]], learners: [] 
 export interface ReplicationOptions extends NodeParts, OpenReplicasOptions {
   /** Random hex digits, unique to this start (R38). */
   readonly startId: string;
+  /** Returns the cluster's version, as far as this node knows (S28). */
+  readonly clusterVersion: () => number;
   /** Returns the nodes with which this one exchanges digests (S19). If omitted, or if it returns undefined, all peers do. */
   readonly neighbors?: () => ReadonlySet<NodeId> | undefined;
   /** If omitted, this node never acts as a stand-in. */
@@ -129,6 +132,14 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
       settings,
       continueTrace,
       agreedTime: new AgreedTime(self, clock),
+      barriers: new BarrierExchange({
+        boot,
+        clock,
+        transport,
+        settings,
+        clusterVersion: options.clusterVersion,
+        consensusOf: (partition) => replicaOf(partition)?.consensus,
+      }),
       catchUpSlots: new CatchUpSlots(settings.catchUpsMax),
       yieldingSlots: new CatchUpSlots(settings.catchUpsMax),
       elections: this.elections,
@@ -230,6 +241,7 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
     this.#notices.flush();
     this.#clientRequests.stop();
     this.#arrivals.stop();
+    this.#context.barriers.stop();
     this.#forwarding.expire(Infinity);
     this.#quorumReads.stop();
     this.#standIns?.stop();
@@ -244,6 +256,10 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
   /** The partitions of the newest configurations. This class's own `read` and `write` name no depth. */
   get current(): Partitions {
     return this.#current;
+  }
+
+  get barrierReads(): BarrierCounters {
+    return this.#context.barriers.counters;
   }
 
   get quorumReads(): QuorumReadCounters {
@@ -399,6 +415,10 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
         return this.#forwarding.receive(from, message);
       case "forwardReply":
         return this.#forwarding.onReply(from, message);
+      case "barrierRequest":
+        return this.#context.barriers.onRequest(from, message);
+      case "barrierReply":
+        return this.#context.barriers.onReply(from, message);
       case "digest":
         this.#context.agreedTime.heard(from, message.wallMs);
         return this.#digests.receive(from, message);
@@ -453,6 +473,7 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
 
   onLink(peer: NodeId, up: boolean): void {
     if (!up) {
+      this.#context.barriers.linkBroke(peer);
       this.#forwarding.linkBroke(peer);
       this.#scrub.linkBroke(peer);
       this.#digests.linkBroke(peer);
@@ -465,9 +486,11 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
 
   /** Runs periodic work. Returns true if pending work needs frequent ticks. */
   #tick(now: number): boolean {
+    const { barriers } = this.#context;
+    barriers.expire(now);
     this.#forwarding.expire(now);
     this.#quorumReads.tick(now);
-    let isBusy = this.#forwarding.count > 0 || this.#quorumReads.isWatching;
+    let isBusy = barriers.isBusy || this.#forwarding.count > 0 || this.#quorumReads.isWatching;
     for (const replica of this.#replicas.values()) {
       if (!replica.busy) continue;
       isBusy = true;

@@ -22,6 +22,11 @@ export interface ReplicationSettings {
   /** Range of the random delay before a request is retried at another replica. */
   readonly retryMs: readonly [number, number];
   /**
+   * How long a strong read waits for the replies to its barrier, and then for a follower to apply the entries, before it goes
+   * through the leader instead (R43). With a shorter time, a busy node does the work of both.
+   */
+  readonly barrierTimeoutMs: number;
+  /**
    * How long a strong read waits for the leader before a quorum read is started as well (R8). The delay doubles for
    * each further attempt, and 0 disables quorum reads. A shorter delay hides slow leaders better, but under overload it
    * makes three replicas repeat the work of one.
@@ -83,6 +88,7 @@ export const DEFAULT_REPLICATION_SETTINGS: ReplicationSettings = {
   gatherMsMax: 4,
   tellCommitMs: 50,
   retryMs: [10, 80],
+  barrierTimeoutMs: 100,
   quorumReadAfterMs: 500,
   queueCountMax: 4_096,
   queueBytesMax: 64 * 1024 * 1024,

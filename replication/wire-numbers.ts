@@ -1,6 +1,6 @@
 /**
  * Between nodes, the system group has the founding count as its number, as in release 0.1.0. The first child has that number
- * too, so in messages the two swap places (ADR 0028).
+ * too, so in messages the two swap places (ADR 0028). Barriers, which no such release sees, keep the numbers as they are.
  */
 import { SYSTEM_PARTITION, type PartitionId } from "../core/ids.js";
 import type { PeerMessage } from "./messages.js";
@@ -9,7 +9,8 @@ import type { Transport } from "./transport.js";
 /** Converts a message to the numbers of the wire, or from them. */
 export function renumbered<M extends PeerMessage>(message: M, foundingCount: number): M;
 export function renumbered(message: PeerMessage, foundingCount: number): PeerMessage {
-  if (message.kind === "control") return message;
+  if (message.kind === "control" || message.kind === "barrierRequest" || message.kind === "barrierReply")
+    return message;
   if (message.kind !== "digest") return swapped(message, foundingCount);
   return { ...message, partitions: message.partitions.map((one) => swapped(one, foundingCount)) };
 }

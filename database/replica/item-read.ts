@@ -5,7 +5,7 @@ import type { TimeSlice } from "../../core/scheduler.js";
 import type { CachedView, PartitionView } from "../../replication/machine.js";
 import { bindTrusted } from "../commands/clauses.js";
 import type { GetRequest } from "../commands/read-request.js";
-import { encodeFoundItems, type FoundItem } from "../commands/read-result.js";
+import type { FoundItem } from "../commands/read-result.js";
 import { READ_BYTES_MAX } from "../commands/size-limits.js";
 import {
   encodeSeenItems,
@@ -33,32 +33,33 @@ export const UNSLICED_BYTES = 64 * 1024;
 
 const NO_BYTES = new Uint8Array(0);
 
+/** A point read, whether or not it was encoded. */
+export type ItemsRequest = Pick<GetRequest, "keys" | "clauses" | "asksForLocks">;
+
+/** Returns no items if the request asks for locks and an item has one. */
 export async function readStoredItems(
-  request: GetRequest,
+  request: ItemsRequest,
   view: PartitionView,
   tables: TableLookup,
   slice: TimeSlice,
-): Promise<Uint8Array> {
-  // Check the locks before reading the items (F2, T14).
-  refuseLockedTable(request.keys[0]!, view);
-  const isHeld = request.asksForLocks === true && request.keys.some((key) => view.lockOf(key) !== undefined);
-  if (isHeld) return NO_BYTES;
+): Promise<readonly (FoundItem | undefined)[]> {
+  if (isHeld(request, view)) return [];
   const stored =
     request.keys.length === 1 ? [await view.get(request.keys[0]!)] : await view.getMany(request.keys);
   // A closed table without a lock has no items left, so read its record only if an item is missing (F2).
   if (stored.includes(undefined)) refuseClosedTable(await view.get(tableRecordKey(request.keys)));
   const shown = new ItemProjector(stored, request, tables, slice);
-  return encodeFoundItems(shown.now() ?? (await shown.later()));
+  return shown.now() ?? (await shown.later());
 }
 
-/** Serves an eventual read from the cache. Returns undefined if an item is not cached or the time slice is used up. */
+/** Like `readStoredItems`, from the cache. Returns undefined if an item is not cached or the time slice is used up. */
 export function readCachedItems(
-  request: Pick<GetRequest, "keys" | "clauses">,
+  request: ItemsRequest,
   view: CachedView,
   tables: TableLookup,
   slice: TimeSlice,
 ): readonly (FoundItem | undefined)[] | undefined {
-  refuseLockedTable(request.keys[0]!, view);
+  if (isHeld(request, view)) return [];
   const stored = view.getMany(request.keys);
   if (stored?.includes(undefined)) {
     const records = view.getMany([tableRecordKey(request.keys)]);
@@ -66,6 +67,12 @@ export function readCachedItems(
     refuseClosedTable(records[0]);
   }
   return stored && new ItemProjector(stored, request, tables, slice).now();
+}
+
+/** Checks the locks, which must be done before the items are read (F2, T14). Throws CoveyError if the table is locked. */
+function isHeld({ keys, asksForLocks }: ItemsRequest, view: Pick<PartitionView, "lockOf">): boolean {
+  refuseLockedTable(keys[0]!, view);
+  return asksForLocks === true && keys.some((key) => view.lockOf(key) !== undefined);
 }
 
 /** Returns the key of the table's statistics record. All keys in a request belong to the same table. */

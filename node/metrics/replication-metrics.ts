@@ -93,6 +93,16 @@ export function registerReplicationMetrics(
     () => counters.quarantines,
   );
   counter(
+    "covey_barrier_reads_total",
+    "Strong reads that this node's replica could serve after a read barrier.",
+    () => replication.barrierReads.passed,
+  );
+  counter(
+    "covey_barrier_reads_failed_total",
+    "Strong reads left to the leader because their barrier was refused or too slow, or because the replica was behind.",
+    () => replication.barrierReads.failed,
+  );
+  counter(
     "covey_quorum_reads_total",
     "Strong reads sent to all replicas because the leader was slow.",
     () => replication.quorumReads.begun,

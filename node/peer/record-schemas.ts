@@ -16,6 +16,8 @@
 import type { Ballot } from "../../core/ballot.js";
 import { ERROR_CODES } from "../../core/errors.js";
 import type {
+  BallotCheck,
+  BallotCheckResult,
   Digest,
   ForwardReply,
   LogEntry,
@@ -92,6 +94,17 @@ const position: Schema<Digest["partitions"][number]> = (io, position) => ({
   commitIndex: io.unsigned(3, position.commitIndex),
   appliedIndex: io.unsigned(4, position.appliedIndex),
   commitBallot: io.ballot(5, position.commitBallot),
+});
+
+const ballotCheck: Schema<BallotCheck> = (io, check) => ({
+  partition: io.unsigned32(1, check.partition),
+  epoch: io.unsigned(2, check.epoch),
+  ballot: io.entryBallot(3, check.ballot),
+});
+
+const ballotCheckResult: Schema<BallotCheckResult> = (io, result) => ({
+  isConfirmed: io.boolean(1, result.isConfirmed),
+  commitIndex: io.unsigned(2, result.commitIndex),
 });
 
 const failure: Schema<Failure> = (io, failure) => ({
@@ -369,6 +382,16 @@ export const RECORDS: {
     ballot: io.ballot(3, message.ballot),
     commitIndex: io.unsigned(6, message.commitIndex),
     requestNumber: io.unsigned(10, message.requestNumber),
+  })),
+  barrierRequest: record(33, (io, message) => ({
+    kind: "barrierRequest",
+    requestId: io.unsigned(1, message.requestId),
+    checks: io.list(2, ballotCheck, message.checks),
+  })),
+  barrierReply: record(34, (io, message) => ({
+    kind: "barrierReply",
+    requestId: io.unsigned(1, message.requestId),
+    results: io.list(2, ballotCheckResult, message.results),
   })),
 };
 

@@ -456,6 +456,7 @@ export class ClusterServices {
       continueTrace: tracer?.continueTrace,
       self: directory.nodeId,
       startId: directory.startId,
+      clusterVersion: () => this.topology.topology.clusterVersion,
       store,
       clock,
       random,

@@ -181,10 +181,19 @@ export class Acceptor {
     else this.#outgoing.send(from, reply);
   }
 
+  /** Whether we are sure to have promised `ballot`, and nothing higher. */
+  promises(ballot: Ballot): boolean {
+    return this.canVote && sameBallot(ballot, this.#promise.ballot);
+  }
+
+  /** Records that the leader we promised is alive (R12). */
+  heardLeader(nowMs: number): void {
+    this.#heardMs = nowMs;
+  }
+
   /** Learns the commit index from the leader's reply to our request (R37). */
   commitReply({ ballot, commitIndex }: CommitReply): void {
-    const isHeard = this.canVote && sameBallot(ballot, this.#promise.ballot);
-    if (isHeard && this.#log.isVerifiedBy(ballot)) this.#log.learnCommit(commitIndex);
+    if (this.promises(ballot) && this.#log.isVerifiedBy(ballot)) this.#log.learnCommit(commitIndex);
   }
 
   /** Appends committed entries from a peer. They must be contiguous and start at or below our commit index + 1 (R9). */

@@ -133,6 +133,17 @@ export interface Confirmed extends BallotHeader {
   readonly round: number;
 }
 
+/** Asks whether the receiver still promises exactly this ballot, for a read barrier (R43). It changes nothing. */
+export type BallotCheck = BallotHeader;
+
+export interface BallotCheckResult {
+  readonly isConfirmed: boolean;
+  /** The commit index of the leader that holds the ballot. 0 from any other voter. */
+  readonly commitIndex: LogIndex;
+}
+
+export const NOT_CONFIRMED: BallotCheckResult = { isConfirmed: false, commitIndex: 0 };
+
 /**
  * Asks the leader for its commit index. Sent by a replica that has eventual reads waiting and holds entries that may be
  * committed (R37).

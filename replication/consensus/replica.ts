@@ -20,19 +20,23 @@ import { FailedAssertion } from "./assertion.js";
 import { BallotPromise } from "./ballot-promise.js";
 import { Campaign } from "./campaign.js";
 import type { LogTail } from "./log-tail.js";
-import type {
-  Accepted,
-  AcceptRefused,
-  CommitRequest,
-  LogEnd,
-  LogEntry,
-  ConsensusMessage,
-  MessageHeader,
-  TakeOver,
+import {
+  NOT_CONFIRMED,
+  type Accepted,
+  type AcceptRefused,
+  type BallotCheck,
+  type BallotCheckResult,
+  type CommitRequest,
+  type LogEnd,
+  type LogEntry,
+  type ConsensusMessage,
+  type MessageHeader,
+  type TakeOver,
 } from "./messages.js";
 import { OutgoingMessages } from "./outgoing-messages.js";
 import { Proposer } from "./proposer.js";
 import { isVoter } from "./quorum.js";
+import { ReadBarrier } from "./read-barrier.js";
 import { ReplicaLog } from "./replica-log.js";
 import type { DiskRequest, LogWrite, Outgoing, Output } from "./replica-output.js";
 import { headerOf, type ReplicaParts } from "./replica-parts.js";
@@ -283,6 +287,36 @@ export class Replica {
     return true;
   }
 
+  /**
+   * Begins a barrier for the strong reads that have arrived so far, with this replica's own result (R43). Returns
+   * undefined if it has no vote, or knows of no leader.
+   */
+  beginBarrier(): ReadBarrier | undefined {
+    if (this.leader === undefined) return undefined;
+    const barrier = new ReadBarrier(this.partition, this.configuration, this.promised);
+    return barrier.add(this.#parts.self, this.#resultOf(barrier)) ? barrier : undefined;
+  }
+
+  /** Returns this replica's result for a peer's barrier (R43). */
+  checkBallot(from: NodeId, check: BallotCheck, nowMs: number): BallotCheckResult {
+    const result = this.#resultOf(check);
+    if (result.isConfirmed && from === check.ballot.nodeId) this.#acceptor.heardLeader(nowMs);
+    return result;
+  }
+
+  /**
+   * Commits the entries up to a barrier's read index (R43). Returns false unless our log has them from that ballot's
+   * leader, in which case the reads must be served elsewhere.
+   */
+  passBarrier(ballot: Ballot, readIndex: LogIndex, nowMs: number): boolean {
+    // The leader's entry at the read index has its own ballot, and two logs with one entry agree up to it (R4).
+    const ours = this.tail.ballotAt(Math.max(readIndex, this.commitIndex));
+    if (ours === undefined || !sameBallot(ours, ballot) || !this.#acceptor.promises(ballot)) return false;
+    this.#log.commitTo(readIndex);
+    if (!this.isLeading) this.#acceptor.heardLeader(nowMs);
+    return true;
+  }
+
   /** Records that all writes up to this mark are on stable storage. */
   persisted(mark: number, nowMs: number): void {
     this.#nowMs = nowMs;
@@ -461,6 +495,15 @@ export class Replica {
     if (!this.isComplete) throw new FailedAssertion("R16", "an incomplete replica appended", this.partition);
     if (compareBallots(this.lastBallot, this.promised) > 0)
       throw new FailedAssertion("R1", `entry ${this.lastIndex} is newer than the promise`, this.partition);
+  }
+
+  #resultOf({ epoch, ballot }: BallotCheck): BallotCheckResult {
+    if (epoch !== this.configuration.epoch || !this.#acceptor.promises(ballot)) return NOT_CONFIRMED;
+    if (ballot.nodeId !== this.#parts.self) return { isConfirmed: true, commitIndex: 0 };
+    // Until OPEN is committed, and after a restart, our commit index may lack acknowledged writes (R3).
+    return this.#proposer?.isOpen === true
+      ? { isConfirmed: true, commitIndex: this.commitIndex }
+      : NOT_CONFIRMED;
   }
 
   // Leader role.

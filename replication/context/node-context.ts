@@ -8,6 +8,7 @@ import type { Scheduler } from "../../core/scheduler.js";
 import type { Configuration } from "../../ring/configuration.js";
 import type { CachedStore } from "../../storage/cache/cached-store.js";
 import type { AgreedTime } from "../agreed-time.js";
+import type { BarrierExchange } from "./barrier-exchange.js";
 import type { CatchUpSlots } from "./catch-up-slots.js";
 import type { ElectionCounters } from "./election-counters.js";
 import type { HandoffCounters } from "./handoff-counters.js";
@@ -37,6 +38,7 @@ export interface NodeContext extends NodeParts {
   /** Returns an id that is unique across node restarts (R38) and across reopened replicas. */
   readonly newTransferId: () => number;
   readonly agreedTime: AgreedTime;
+  readonly barriers: BarrierExchange;
   readonly catchUpSlots: CatchUpSlots;
   /** Transfers that yield to clients can take hours, so they do not hold the slots that other replicas wait for (S25). */
   readonly yieldingSlots: CatchUpSlots;

@@ -113,7 +113,8 @@ export class AppliedState {
     // The request may be reading other partitions at the same time.
     const part = slice.partFor(this.#options.partition);
     const reading = part.begin(
-      () => readHere?.(this.view, part) ?? this.#options.machine.read(command, this.view, part),
+      () =>
+        readHere?.(this.view, part, this.cachedView) ?? this.#options.machine.read(command, this.view, part),
     );
     reading.then(
       (result) => {

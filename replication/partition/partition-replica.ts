@@ -143,7 +143,13 @@ export class PartitionReplica {
     this.#leadership = new Leadership(context, this.consensus);
     this.twin = new Twin({ context, host: options.host, parent: this, stored: options.twin });
     const serve = (read: PendingRequest): void => this.#read(read);
-    this.#reads = new StrongReads({ replica: this.consensus, visibleIndex: this.visibleIndex, serve });
+    this.#reads = new StrongReads({
+      context,
+      replica: this.consensus,
+      visibleIndex: this.visibleIndex,
+      serve,
+      wake: () => context.wake(this),
+    });
     this.#currentReads = new CurrentReads({
       ...context,
       consensus: this.consensus,
@@ -283,6 +289,11 @@ export class PartitionReplica {
       else this.#currentReads.read({ request, settle });
       return;
     }
+    const triesBarrier = isRead && (request.atAnyVoter || this.consensus.isLeading);
+    if (triesBarrier && this.#leadership.mayLead && this.#reads.addAtBarrier(request, settle)) return;
+    // The coordinator knows better than `lead` which voter should campaign.
+    if (request.atAnyVoter && !this.consensus.isLeading)
+      return settle({ kind: "elsewhere", hint: undefined });
     const lead = this.#leadership.lead(this.#context.clock.monotonicMs());
     if (lead !== "here") return settle({ kind: "elsewhere", hint: lead.hint });
     if (isRead) this.#reads.add(request, settle);

@@ -21,6 +21,8 @@ export interface Request extends PartitionRequest {
   readonly session: Session | undefined;
   readonly trace: RequestTrace | undefined;
   readonly slice: TimeSlice;
+  /** True for a strong read's first attempt, which the coordinator's replica may serve even as a follower (R43). */
+  readonly atAnyVoter?: boolean | undefined;
   /** See `ReadOptions`. Set only on the coordinator. */
   readonly readHere?: ViewRead | undefined;
 }

@@ -1,12 +1,16 @@
 /**
- * The strong reads pending on one replica. A read waits in up to three stages: until this replica is the leader, until
- * a majority confirms its ballot (R7), and until the entries that the read must see are applied. A write's negative
- * result is also handled as a strong read, except that the result is known before the ballot is confirmed.
+ * The strong reads pending on one replica. Usually a read passes a barrier (R43), which any voter can do, and then waits
+ * until the entries that it must see are applied.
+ *
+ * If the barrier fails, only the leader can serve the read. It then waits until this replica is the leader, until a
+ * majority confirms its ballot (R7), and again until the entries are applied. A write's negative result is handled like
+ * that too, except that the result is known before the ballot is confirmed.
  */
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import { Pending, takeWhere } from "./pending.js";
 import type { PendingRequest, Request, Settle } from "./request.js";
 import type { Replica } from "../consensus/replica.js";
+import type { NodeContext } from "../context/node-context.js";
 
 interface StrongRead extends PendingRequest {
   /** A write's negative result. Undefined for a real read, which is served from the applied state. */
@@ -16,11 +20,27 @@ interface StrongRead extends PendingRequest {
 interface Unapplied {
   readonly index: LogIndex;
   readonly read: StrongRead;
+  /** When the read goes elsewhere, on the monotonic clock. */
+  readonly untilMs: number;
+}
+
+export interface StrongReadsOptions {
+  readonly context: Pick<NodeContext, "clock" | "settings"> & {
+    readonly barriers: Pick<NodeContext["barriers"], "join">;
+  };
+  readonly replica: Replica;
+  readonly visibleIndex: LogIndex;
+  /** Serves a read from the current applied state. */
+  readonly serve: (read: PendingRequest) => void;
+  /** Called when the replica may have output. */
+  readonly wake: () => void;
 }
 
 export class StrongReads {
-  readonly #replica: Pick<Replica, "requestRead" | "leader">;
+  readonly #context: StrongReadsOptions["context"];
+  readonly #replica: Replica;
   readonly #serve: (read: PendingRequest) => void;
+  readonly #wake: () => void;
   #lastId = 0;
   readonly #waiting: StrongRead[] = [];
   /** Reads waiting for their read round, keyed by id. */
@@ -29,12 +49,9 @@ export class StrongReads {
   /** Invariant: all effects up to this index are readable from the store. */
   #visibleIndex: LogIndex;
 
-  /** `serve` serves a read from the current applied state. */
-  constructor(options: {
-    readonly replica: Pick<Replica, "requestRead" | "leader">;
-    readonly visibleIndex: LogIndex;
-    readonly serve: (read: PendingRequest) => void;
-  }) {
+  constructor(options: StrongReadsOptions) {
+    this.#context = options.context;
+    this.#wake = options.wake;
     this.#replica = options.replica;
     this.#visibleIndex = options.visibleIndex;
     this.#serve = options.serve;
@@ -46,9 +63,20 @@ export class StrongReads {
 
   /** Whether any read has a deadline to check. */
   get isBusy(): boolean {
-    return this.#waiting.length > 0 || this.#confirming.size > 0;
+    return this.#waiting.length + this.#confirming.size + this.#unapplied.length > 0;
   }
 
+  /** Adds a read to the replica's next barrier. Returns false if barriers cannot be used. */
+  addAtBarrier(request: Request, settle: Settle): boolean {
+    const read = { request, settle, result: undefined };
+    return this.#context.barriers.join(this.#replica, (readIndex) => {
+      if (readIndex !== undefined) return this.#serveAt(readIndex, read);
+      if (this.#confirm(read, 0)) this.#wake();
+      else settle({ kind: "elsewhere", hint: this.#replica.leader });
+    });
+  }
+
+  /** Adds a read to the next read round, for which this replica must be or become the leader. */
   add(request: Request, settle: Settle): void {
     this.#confirmOrWait({ request, settle, result: undefined });
   }
@@ -71,8 +99,7 @@ export class StrongReads {
     const read = this.#confirming.take(id);
     if (read === undefined) return;
     if (read.result !== undefined) read.settle({ kind: "done", result: read.result, index });
-    else if (index <= this.#visibleIndex) this.#serve(read);
-    else this.#unapplied.push({ index, read });
+    else this.#serveAt(index, read);
   }
 
   /** Called when everything up to `index` is readable from the store. */
@@ -98,12 +125,25 @@ export class StrongReads {
     for (const { read } of this.#unapplied.splice(0)) read.settle({ kind: "elsewhere", hint: undefined });
   }
 
-  /** Settles the unconfirmed reads that are past their deadline. */
+  /** Redirects the reads that have waited too long. */
   expire(nowMs: number): void {
     const late = ({ request }: StrongRead): boolean => request.deadlineMs <= nowMs;
     const expired = [...takeWhere(this.#waiting, late), ...this.#confirming.takeAll(late)];
+    for (const { read } of takeWhere(this.#unapplied, ({ untilMs }) => untilMs <= nowMs)) expired.push(read);
     // Redirect instead of failing. The coordinator enforces the deadline and reports that the replicas are unreachable.
     for (const { settle } of expired) settle({ kind: "elsewhere", hint: undefined });
+  }
+
+  /** Serves a read once `index`, which this replica has committed, is applied. */
+  #serveAt(index: LogIndex, read: StrongRead): void {
+    if (index <= this.#visibleIndex) return this.#serve(read);
+    const { clock, settings } = this.#context;
+    // A follower may be slow to apply where the leader is not.
+    const untilMs = this.#replica.isLeading
+      ? read.request.deadlineMs
+      : clock.monotonicMs() + settings.barrierTimeoutMs;
+    this.#unapplied.push({ index, read, untilMs });
+    if (this.#replica.hasOutput) this.#wake();
   }
 
   #confirmOrWait(read: StrongRead): void {

@@ -111,6 +111,10 @@ export class ClientRequests {
       session,
       trace,
       slice: options.slice ?? this.#ownSliceFor(partition),
+      atAnyVoter:
+        consistency === "strong" &&
+        options.atLeader !== true &&
+        this.options.replicaOf(partition) !== undefined,
       readHere: options.readHere,
     });
   }
@@ -203,7 +207,7 @@ class ClientRequest implements WatchedRead {
   #hinted = false;
   /** Replicas that could not serve this eventual read. */
   readonly #avoid = new Set<NodeId>();
-  #isWatched: boolean;
+  #isWatched = false;
   /** True once the partition has said that it has split. The request then only waits for a map that shows it. */
   #isMoved = false;
 
@@ -219,7 +223,6 @@ class ClientRequest implements WatchedRead {
     this.#reject = reject;
     this.#suspensions = node.options.arrivals.suspensions;
     this.request = request;
-    this.#isWatched = this.#watch();
   }
 
   /** Makes one attempt, and schedules a retry if needed. */
@@ -269,6 +272,10 @@ class ClientRequest implements WatchedRead {
         this.request = { ...this.request, retry: true };
         return this.#later();
       case "elsewhere":
+        if (this.request.atAnyVoter === true) {
+          this.request = { ...this.request, atAnyVoter: false };
+          return this.attempt();
+        }
         if (this.request.consistency === "eventual") this.#avoid.add(target);
         if (attempt.hint !== undefined && attempt.hint !== target) this.#hint = attempt.hint;
         return this.#later();
@@ -312,7 +319,8 @@ class ClientRequest implements WatchedRead {
 
   #chooseTarget(): NodeId | undefined {
     const { options } = this.#node;
-    const { partition, consistency, afterIndex } = this.request;
+    const { partition, consistency, afterIndex, atAnyVoter } = this.request;
+    if (atAnyVoter === true) return options.self;
     const configuration = options.configurationOf(partition);
     if (consistency === "eventual") {
       const replica = anyReplicaOf(configuration, options, options.random, this.#avoid);
@@ -323,15 +331,15 @@ class ClientRequest implements WatchedRead {
       }
       // No reachable replica has the acknowledged write yet, so read from the leader (R37).
       this.request = { ...this.request, consistency: "strong" };
-      this.#isWatched = this.#watch();
     }
+    this.#isWatched ||= this.#watch();
     return leaderOf(configuration, this.#hint ?? options.forwarding.leaderOf(partition), options);
   }
 
   /** Arranges a fallback to a quorum read in case the leader is slow to serve a strong read (R8). */
   #watch(): boolean {
-    const { partition, operation, consistency } = this.request;
-    if (operation === "write" || consistency === "eventual") return false;
+    const { partition, operation } = this.request;
+    if (operation === "write") return false;
     const { replicaOf, quorumReads } = this.#node.options;
     // Skip the fallback if we are the leader. If a majority does not reply to us, a quorum read would fail too.
     if (replicaOf(partition)?.consensus.isLeading === true) return false;

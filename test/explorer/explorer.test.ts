@@ -1,11 +1,11 @@
 /** Explores every ordering of a bounded number of steps with three replicas, two of which try to lead. */
 import { describe, expect, test } from "vitest";
-import { walk } from "./walk.js";
+import { readWalks, THREE, walk } from "./walk.js";
 import { explore, type ExplorerOptions } from "./explorer.js";
 
 const once = { campaigns: 1, writes: 1 };
 const twoLeaders: ExplorerOptions = {
-  voters: ["n1", "n2", "n3"],
+  configurations: [THREE],
   leaders: { n1: once, n2: once },
   crashesMax: 0,
   depthMax: 40,
@@ -43,4 +43,28 @@ test("much deeper random walks also preserve committed entries", () => {
     expect(violation, `seed ${seed}`).toBeUndefined();
     expect(worldsWithTwoBallots).toBeGreaterThan(100);
   }
+});
+
+describe("a strong read that passes its barrier sees every entry committed before it (R43)", () => {
+  test("in every order of messages while another replica takes over", () => {
+    const leaders = { n2: { campaigns: 1, writes: 0 } };
+    const { violation, worlds, complete, readsServed } = explore({
+      ...twoLeaders,
+      leaders,
+      firstLeader: "n1",
+      readsMax: 1,
+      worldsMax: 400_000,
+    });
+    expect(violation).toBeUndefined();
+    expect(complete).toBe(true);
+    console.log(`${worlds} worlds, in which ${readsServed} reads are served`);
+    expect(readsServed).toBeGreaterThan(100);
+  });
+
+  test("in random walks with restarts, lost votes, five voters and moves", () => {
+    for (const [name, { violation, readsServed }] of readWalks(1)) {
+      expect(violation, name).toBeUndefined();
+      expect(readsServed, name).toBeGreaterThan(20);
+    }
+  });
 });

@@ -1,13 +1,22 @@
 /**
  * A bounded model checker that explores every order in which a few replicas can receive messages, campaign, crash and
- * accept writes. A message may be delayed indefinitely or lost. A world is the combined state of all replicas and
- * in-flight messages. A committed entry must never change in any reachable world (I12).
+ * accept writes and strong reads. A message may be delayed indefinitely or lost. A world is the combined state of all
+ * replicas and in-flight messages. In no reachable world may a committed entry change (I12), or a read pass its barrier
+ * without an entry that was committed when it began (R43).
  */
 import { nextInteger, type Random } from "../../core/random.js";
+import { isQuorum, votersOf, type Configuration } from "../../ring/configuration.js";
 import { NodeStates, type Input, type Loss, type NodeState } from "./node-states.js";
 
 export interface ExplorerOptions {
-  readonly voters: readonly string[];
+  /** The first one lists every node. Replicas go on to the others as R30 allows. */
+  readonly configurations: readonly Configuration[];
+  /** If given, this node is the leader in the first world, and all others know it. */
+  readonly firstLeader?: string;
+  /** Maximum number of strong reads in one world, across all replicas. Defaults to 0. */
+  readonly readsMax?: number;
+  /** In random walks, the chance at each step that another node is cut off from all but barriers. Defaults to 0. */
+  readonly cutChance?: number;
   /** Maximum number of campaigns and writes for each node. */
   readonly leaders: Readonly<Record<string, { readonly campaigns: number; readonly writes: number }>>;
   /** Maximum number of crashes in one world, across all replicas. */
@@ -24,6 +33,8 @@ export interface Exploration {
   readonly complete: boolean;
   /** Number of worlds whose committed entries come from at least two different ballots. */
   readonly worldsWithTwoBallots: number;
+  /** Number of steps in which a read passed its barrier. */
+  readonly readsServed: number;
   readonly violation: { readonly message: string; readonly steps: readonly string[] } | undefined;
 }
 
@@ -34,6 +45,8 @@ interface World {
   readonly budgets: Readonly<Record<string, number>>;
   /** Entries committed so far on any replica. */
   readonly chosen: readonly string[];
+  /** How many entries were committed when each read began. */
+  readonly chosenAtRead: Readonly<Record<string, number>>;
   readonly depth: number;
   readonly cameFrom: { readonly world: World; readonly step: string } | undefined;
 }
@@ -41,7 +54,7 @@ interface World {
 interface InFlightMessage {
   readonly to: number;
   readonly name: string;
-  readonly input: Input;
+  readonly input: Extract<Input, { kind: "message" }>;
 }
 
 /** Explores all worlds breadth-first. */
@@ -58,16 +71,20 @@ export function randomWalks(options: ExplorerOptions, random: Random, count: num
 
 class Explorer {
   readonly #options: ExplorerOptions;
+  readonly #nodes: readonly string[];
   readonly #states: readonly NodeStates[];
   readonly #messages: InFlightMessage[] = [];
   readonly #numbers = new Map<string, number>();
   readonly #seen = new Set<string>();
   #worldsWithTwoBallots = 0;
+  #readsServed = 0;
 
   constructor(options: ExplorerOptions) {
     this.#options = options;
-    const { voters, loss = "nothing" } = options;
-    this.#states = voters.map((self) => new NodeStates(self, { voters, loss }));
+    const { configurations, loss = "nothing" } = options;
+    const configuration = configurations[0]!;
+    this.#nodes = [...votersOf(configuration), ...configuration.learners];
+    this.#states = this.#nodes.map((self) => new NodeStates(self, { configuration, loss }));
   }
 
   run(): Exploration {
@@ -94,11 +111,15 @@ class Explorer {
   }
 
   randomWalks(random: Random, count: number): Exploration {
+    const { cutChance = 0 } = this.#options;
     for (let i = 0; i < count; i++) {
       let world = this.#firstWorld;
+      let cut: string | undefined;
       try {
         while (world.depth < this.#options.depthMax) {
-          const moves = [...this.#moves(world)];
+          if (cutChance > 0 && (world.depth === 0 || random.next() < cutChance))
+            cut = this.#nodes[nextInteger(random, this.#nodes.length + 1)];
+          const moves = [...this.#moves(world, cut)];
           if (moves.length === 0) break;
           world = moves[nextInteger(random, moves.length)]!();
           this.#isNew(world);
@@ -111,14 +132,27 @@ class Explorer {
   }
 
   get #firstWorld(): World {
-    const { leaders, crashesMax } = this.#options;
-    const budgets: Record<string, number> = { crash: crashesMax };
+    const { leaders, crashesMax, readsMax = 0, firstLeader } = this.#options;
+    const budgets: Record<string, number> = { crash: crashesMax, read: readsMax };
     for (const [node, { campaigns, writes }] of Object.entries(leaders)) {
       budgets[`campaign ${node}`] = campaigns;
       budgets[`write ${node}`] = writes;
     }
     const nodes = this.#states.map(({ first }) => first);
-    return { nodes, inFlight: [], budgets, chosen: [], depth: 0, cameFrom: undefined };
+    let world: World = {
+      nodes,
+      inFlight: [],
+      budgets,
+      chosen: [],
+      chosenAtRead: {},
+      depth: 0,
+      cameFrom: undefined,
+    };
+    if (firstLeader === undefined) return world;
+    const name = `campaign ${firstLeader}`;
+    world = this.#step(world, world, this.#nodes.indexOf(firstLeader), name, { kind: "campaign" });
+    while (world.inFlight.length > 0) world = this.#deliver(world, 0);
+    return { ...world, depth: 0 };
   }
 
   #result(complete: boolean, violation: Exploration["violation"]): Exploration {
@@ -126,12 +160,13 @@ class Explorer {
       worlds: this.#seen.size,
       complete,
       worldsWithTwoBallots: this.#worldsWithTwoBallots,
+      readsServed: this.#readsServed,
       violation,
     };
   }
 
   #isNew(world: World): boolean {
-    const budgets = Object.values(world.budgets).join();
+    const budgets = [...Object.values(world.budgets), ...Object.values(world.chosenAtRead)].join();
     const key = `${world.nodes.map(({ id }) => id).join()}|${world.inFlight.join()}|${budgets}|${world.chosen.join()}`;
     if (this.#seen.has(key)) return false;
     this.#seen.add(key);
@@ -139,54 +174,94 @@ class Explorer {
     return true;
   }
 
-  /** Yields a function for each possible next step. Calling the function takes the step. */
-  *#moves(world: World): Generator<() => World> {
+  /**
+   * Yields a function for each possible next step. Calling the function takes the step. The node `cut` exchanges only
+   * the messages of barriers, and learns of no new configuration.
+   */
+  *#moves(world: World, cut?: string): Generator<() => World> {
     let last: number | undefined;
     for (const [place, number] of world.inFlight.entries()) {
       if (number === last) continue; // duplicate message
       last = number;
-      const { to, name, input } = this.#messages[number]!;
-      const inFlight = [...world.inFlight.slice(0, place), ...world.inFlight.slice(place + 1)];
-      yield () => this.#step({ ...world, inFlight }, world, to, name, input);
+      const { to, input } = this.#messages[number]!;
+      const isCut = input.from === cut || this.#nodes[to] === cut;
+      if (!isCut || "read" in input.message) yield () => this.#deliver(world, place);
     }
-    for (const [index, voter] of this.#options.voters.entries()) {
-      const { canCampaign, isOpen } = world.nodes[index]!;
+    const configuration = this.#newestConfiguration(world);
+    // Reads do not affect each other, and many at a time would crowd out the other steps of a walk.
+    const isReading = world.inFlight.some((number) => "read" in this.#messages[number]!.input.message);
+    for (const [index, node] of this.#nodes.entries()) {
+      const { canCampaign, isOpen, knowsLeader, epoch } = world.nodes[index]!;
       if (canCampaign)
-        yield* this.#spend(world, index, `campaign ${voter}`, `campaign ${voter}`, { kind: "campaign" });
-      const write = `write ${voter}`;
-      const text = `${voter} ${world.budgets[write]}`;
+        yield* this.#spend(world, index, `campaign ${node}`, `campaign ${node}`, { kind: "campaign" });
+      const write = `write ${node}`;
+      const text = `${node} ${world.budgets[write]}`;
       if (isOpen) yield* this.#spend(world, index, write, write, { kind: "write", text });
-      yield* this.#spend(world, index, "crash", `crash ${voter}`, { kind: "crash" });
+      const read = { kind: "read", text: `${Object.keys(world.chosenAtRead).length}` } as const;
+      if (knowsLeader && !isReading) yield* this.#spend(world, index, "read", `read ${node}`, read);
+      yield* this.#spend(world, index, "crash", `crash ${node}`, { kind: "crash" });
+      const configure = `configure ${node} ${configuration.epoch}`;
+      if (epoch < configuration.epoch && node !== cut)
+        yield () => this.#step(world, world, index, configure, { kind: "configure", configuration });
     }
+  }
+
+  /** A step of a move may begin once a quorum has the one before, and an OPEN is committed under that (R30). */
+  #newestConfiguration({ nodes }: World): Configuration {
+    const { configurations } = this.#options;
+    const newestEpoch = Math.max(...nodes.map(({ epoch }) => epoch));
+    const at = configurations.findIndex(({ epoch }) => epoch === newestEpoch);
+    const isKnown = isQuorum(
+      configurations[at]!,
+      (id) => nodes[this.#nodes.indexOf(id)]!.epoch === newestEpoch,
+    );
+    const isOpened = nodes.some(({ openedEpoch }) => openedEpoch === newestEpoch);
+    return configurations[isKnown && isOpened ? at + 1 : at] ?? configurations[at]!;
+  }
+
+  #deliver(world: World, place: number): World {
+    const { to, name, input } = this.#messages[world.inFlight[place]!]!;
+    return this.#step({ ...world, inFlight: world.inFlight.toSpliced(place, 1) }, world, to, name, input);
   }
 
   *#spend(world: World, node: number, budget: string, name: string, input: Input): Generator<() => World> {
     const left = world.budgets[budget] ?? 0;
     if (left === 0) return;
     const budgets = { ...world.budgets, [budget]: left - 1 };
-    // Include the write's text in the step name, because steps are memoized by name and every write has different text.
-    const unique = input.kind === "write" ? `${name} ${input.text}` : name;
+    // Include the text in the step name, because steps are memoized by name and every write or read has different text.
+    const unique = "text" in input ? `${name} ${input.text}` : name;
     yield () => this.#step({ ...world, budgets }, world, node, unique, input);
   }
 
   #step(world: World, cameFrom: World, node: number, name: string, input: Input): World {
-    const { state, sent } = this.#states[node]!.step(world.nodes[node]!, name, input);
-    const from = this.#options.voters[node]!;
+    const { state, sent, served } = this.#states[node]!.step(world.nodes[node]!, name, input);
+    const from = this.#nodes[node]!;
+    let { chosenAtRead } = world;
+    if (input.kind === "read") chosenAtRead = { ...chosenAtRead, [input.text]: world.chosen.length };
+    if (served !== undefined) {
+      this.#readsServed++;
+      const least = chosenAtRead[served.read]!;
+      if (served.index < least || state.committed.length < served.index)
+        throw new Error(
+          `a read at ${from} sees only ${served.index} of the ${least} entries committed before it`,
+        );
+    }
     const inFlight = [...world.inFlight];
     for (const { to, message } of sent)
-      inFlight.push(this.#numberOf(this.#options.voters.indexOf(to), { kind: "message", from, message }));
+      inFlight.push(this.#numberOf(this.#nodes.indexOf(to), { kind: "message", from, message }));
     return {
       ...world,
       nodes: world.nodes.with(node, state),
       inFlight: inFlight.sort((a, b) => a - b),
       chosen: agreed(world.chosen, state.committed),
+      chosenAtRead,
       depth: world.depth + 1,
       cameFrom: { world: cameFrom, step: name },
     };
   }
 
   #numberOf(to: number, input: Extract<Input, { kind: "message" }>): number {
-    const name = `to ${this.#options.voters[to]} from ${input.from} ${JSON.stringify(input.message)}`;
+    const name = `to ${this.#nodes[to]} from ${input.from} ${JSON.stringify(input.message)}`;
     let number = this.#numbers.get(name);
     if (number === undefined) {
       number = this.#messages.push({ to, name, input }) - 1;

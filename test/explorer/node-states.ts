@@ -5,29 +5,46 @@
 import { BALLOT_NONE, compareBallots, type Ballot } from "../../core/ballot.js";
 import { SeededRandom } from "../../core/random.js";
 import { LogTail } from "../../replication/consensus/log-tail.js";
-import type { LogEntry, ConsensusMessage } from "../../replication/consensus/messages.js";
+import type {
+  BallotCheck,
+  BallotCheckResult,
+  LogEntry,
+  ConsensusMessage,
+} from "../../replication/consensus/messages.js";
+import type { ReadBarrier } from "../../replication/consensus/read-barrier.js";
 import { Replica } from "../../replication/consensus/replica.js";
-import type { Outgoing } from "../../replication/consensus/replica-output.js";
 import { DEFAULT_REPLICA_SETTINGS } from "../../replication/consensus/replica-settings.js";
+import { votersOf, type Configuration } from "../../ring/configuration.js";
 
 /** Limits each Accept to one entry, so that entries can be delivered or lost individually. */
 const SETTINGS = { ...DEFAULT_REPLICA_SETTINGS, acceptBytesMax: 1 };
 
+/** A barrier's request and reply stand for one read each, and go to all voters, so that any majority can pass it. */
+export type Message =
+  | ConsensusMessage
+  | { readonly kind: "check"; readonly read: string; readonly check: BallotCheck }
+  | { readonly kind: "checked"; readonly read: string; readonly result: BallotCheckResult };
+
 export type Input =
-  | { readonly kind: "message"; readonly from: string; readonly message: ConsensusMessage }
+  | { readonly kind: "message"; readonly from: string; readonly message: Message }
   | { readonly kind: "campaign" }
-  | { readonly kind: "write"; readonly text: string }
+  | { readonly kind: "write" | "read"; readonly text: string }
+  | { readonly kind: "configure"; readonly configuration: Configuration }
   | { readonly kind: "crash" };
 
 /**
- * The state that a crash destroys. Only `nothing` is realistic. The other values prove that the search can find bugs.
+ * The state that a crash destroys. With `lastWrite`, the replica knows that it may have lost that (R39). `promise` and
+ * `log` are not realistic, and prove that the search can find bugs.
  */
-export type Loss = "nothing" | "promise" | "log";
+export type Loss = "nothing" | "lastWrite" | "promise" | "log";
 
 export interface NodeState {
   readonly id: number;
   readonly isOpen: boolean;
   readonly canCampaign: boolean;
+  readonly knowsLeader: boolean;
+  readonly epoch: number;
+  readonly openedEpoch: number;
   /** This replica's committed entries as text, starting at index 1. */
   readonly committed: readonly string[];
 }
@@ -35,12 +52,20 @@ export interface NodeState {
 export interface Step {
   readonly state: NodeState;
   readonly sent: readonly Outgoing[];
+  /** The read that passed its barrier in this step, and the index that it waits for. */
+  readonly served: { readonly read: string; readonly index: number } | undefined;
+}
+
+interface Outgoing {
+  readonly to: string;
+  readonly message: Message;
 }
 
 /** A replica's disk. Every write is durable before any message that depends on it is sent. */
 interface Disk {
   promised: Ballot;
-  log: LogEntry[];
+  log: readonly LogEntry[];
+  beforeLastWrite: Pick<Disk, "promised" | "log"> | undefined;
 }
 
 interface Known extends NodeState {
@@ -50,14 +75,14 @@ interface Known extends NodeState {
 
 export class NodeStates {
   readonly #self: string;
-  readonly #voters: readonly string[];
+  readonly #configuration: Configuration;
   readonly #loss: Loss;
   readonly #states: Known[] = [];
   readonly #steps = new Map<string, Step>();
 
-  constructor(self: string, options: { readonly voters: readonly string[]; readonly loss: Loss }) {
+  constructor(self: string, options: { readonly configuration: Configuration; readonly loss: Loss }) {
     this.#self = self;
-    this.#voters = options.voters;
+    this.#configuration = options.configuration;
     this.#loss = options.loss;
     this.#run([]);
   }
@@ -86,49 +111,94 @@ export class NodeStates {
 
   /** Replays `inputs`. Returns the final state and the messages sent in the last step. */
   #run(inputs: readonly Input[]): Step {
-    const disk: Disk = { promised: BALLOT_NONE, log: [] };
+    const disk: Disk = { promised: BALLOT_NONE, log: [], beforeLastWrite: undefined };
     let boot = 1;
-    let consensus = this.#start(disk, boot);
+    let consensus = this.#start(disk, boot, this.#configuration);
+    const barriers = new Map<string, ReadBarrier>();
     let sent: Outgoing[] = [];
+    let served: Step["served"];
     for (const input of inputs) {
+      [sent, served] = [[], undefined];
       if (input.kind === "crash") {
         if (this.#loss === "promise") disk.promised = BALLOT_NONE;
         if (this.#loss === "log") disk.log = [];
-        consensus = this.#start(disk, ++boot);
+        if (this.#loss === "lastWrite") Object.assign(disk, disk.beforeLastWrite);
+        consensus = this.#start(disk, ++boot, consensus.configuration);
+        barriers.clear();
       } else if (input.kind === "campaign") {
         consensus.campaign(0, { skipPreVote: true });
+      } else if (input.kind === "configure") {
+        consensus.configure(input.configuration, 0);
+      } else if (input.kind === "message") {
+        const { from, message } = input;
+        if (message.kind === "check") {
+          const result = consensus.checkBallot(from, message.check, 0);
+          sent.push({ to: from, message: { kind: "checked", read: message.read, result } });
+        } else if (message.kind === "checked") {
+          barriers.get(message.read)?.add(from, message.result);
+          served = pass(consensus, barriers, message.read);
+        } else if (message.epoch === consensus.configuration.epoch) {
+          consensus.receive(from, message, 0);
+        }
       } else if (input.kind === "write") {
         consensus.propose(Buffer.from(input.text));
       } else {
-        consensus.receive(input.from, input.message, 0);
+        sent = this.#beginRead(consensus, barriers, input.text);
+        served = pass(consensus, barriers, input.text);
       }
-      sent = drain(consensus, disk);
+      sent.push(...drain(consensus, disk));
     }
     const state: Known = {
       id: this.#states.length,
       inputs,
       isOpen: consensus.isOpen,
       canCampaign: !consensus.isLeading && !consensus.isCampaigning,
+      knowsLeader: consensus.leader !== undefined,
+      epoch: consensus.configuration.epoch,
+      openedEpoch: consensus.openedEpoch,
       committed: disk.log.slice(0, consensus.commitIndex).map(textOf),
       promised: consensus.promised,
     };
     this.#states.push(state);
-    return { state, sent };
+    return { state, sent, served };
   }
 
-  #start(disk: Disk, boot: number): Replica {
+  #beginRead(consensus: Replica, barriers: Map<string, ReadBarrier>, read: string): Outgoing[] {
+    const barrier = consensus.beginBarrier();
+    if (barrier === undefined) return [];
+    barriers.set(read, barrier);
+    const others = votersOf(consensus.configuration).filter((to) => to !== this.#self);
+    return others.map((to) => ({ to, message: { kind: "check", read, check: barrier } }));
+  }
+
+  #start(disk: Disk, boot: number, configuration: Configuration): Replica {
     const tail = new LogTail();
     for (const entry of disk.log) tail.append(entry);
     return new Replica({
       partition: 0,
       self: this.#self,
       boot,
-      configuration: { epoch: 1, voters: [this.#voters], learners: [] },
+      configuration,
       random: new SeededRandom(1),
       settings: SETTINGS,
-      restored: { promised: disk.promised, commitIndex: 0, tail, canVote: true },
+      restored: {
+        promised: disk.promised,
+        commitIndex: 0,
+        tail,
+        canVote: true,
+        hasDamagedTail: boot > 1 && this.#loss === "lastWrite",
+      },
     });
   }
+}
+
+/** Ends a read if its barrier has all the results that it needs. Returns it if it may be served. */
+function pass(consensus: Replica, barriers: Map<string, ReadBarrier>, read: string): Step["served"] {
+  const barrier = barriers.get(read);
+  const index = barrier?.readIndex;
+  if (barrier === undefined || index === undefined) return undefined;
+  barriers.delete(read);
+  return consensus.passBarrier(barrier.ballot, index, 0) ? { read, index } : undefined;
 }
 
 /** Processes the core's output until there is none left. Returns the messages to send. */
@@ -138,8 +208,8 @@ function drain(consensus: Replica, disk: Disk): Outgoing[] {
     const { write, send, sendAfterWrite } = consensus.takeOutput();
     sent.push(...send, ...sendAfterWrite);
     if (write === undefined) return sent;
-    if (write.truncateFrom !== undefined) disk.log.length = Math.min(disk.log.length, write.truncateFrom - 1);
-    disk.log.push(...write.append);
+    disk.beforeLastWrite = { promised: disk.promised, log: disk.log };
+    disk.log = [...disk.log.slice(0, (write.truncateFrom ?? Infinity) - 1), ...write.append];
     if (write.promised !== undefined) disk.promised = write.promised;
     consensus.persisted(write.mark, 0);
   }

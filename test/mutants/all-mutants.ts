@@ -1,4 +1,5 @@
 import { BACKUP_MUTANTS } from "./backup-mutants.js";
+import { BARRIER_MUTANTS } from "./barrier-mutants.js";
 import { BULK_LOAD_MUTANTS } from "./bulk-load-mutants.js";
 import { COMPACT_ITEM_MUTANTS } from "./compact-item-mutants.js";
 import { DERIVED_DATA_MUTANTS } from "./derived-data-mutants.js";
@@ -25,6 +26,7 @@ export const KNOWN_TESTS: Readonly<Record<string, string>> = knownTests;
 export const ALL_MUTANTS: readonly Mutant[] = [
   ...LOG_MUTANTS,
   ...REQUEST_MUTANTS,
+  ...BARRIER_MUTANTS,
   ...STORE_MUTANTS,
   ...TRANSFER_MUTANTS,
   ...CACHE_MUTANTS,

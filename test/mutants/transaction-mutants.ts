@@ -118,7 +118,7 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
   mutant(
     "T14",
     "strong reads ignore locks",
-    patch(ITEM_READ, "request.asksForLocks === true &&", "request.asksForLocks === false &&"),
+    patch(ITEM_READ, "asksForLocks === true &&", "asksForLocks === false &&"),
   ),
   mutant(
     "T15",

@@ -96,7 +96,7 @@ describe("the largest allowed payload fits in a message between nodes", () => {
     const { world, cluster, b, large } = await start();
     const read = (): Promise<Uint8Array> => {
       const command = commandOf({ resultBytes: PAYLOAD_BYTES_MAX }, PAYLOAD_BYTES_MAX);
-      return world.within(8_000, b.driver.read(0, command, { consistency: "strong" }));
+      return world.within(8_000, b.driver.read(0, command, { consistency: "strong", atLeader: true }));
     };
     expect((await read()).length).toBe(PAYLOAD_BYTES_MAX);
     cluster.network.cut("n1", "n2", true);

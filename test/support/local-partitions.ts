@@ -253,12 +253,16 @@ export class LocalPartitions implements Partitions, PartitionRouter, Replicas {
     const view = this.#views[partition]!;
     return checkPayload(
       "result",
-      await (readHere?.(view, slice) ?? this.#machine.read(request, view, slice)),
+      await (readHere?.(view, slice, this.#cachedView(partition)) ??
+        this.#machine.read(request, view, slice)),
     );
   }
 
   cachedView(partition: number, { consistency }: ReadOptions): CachedView | undefined {
-    if (consistency === "strong" || this.intercept !== undefined) return undefined;
+    return consistency === "strong" || this.intercept !== undefined ? undefined : this.#cachedView(partition);
+  }
+
+  #cachedView(partition: number): CachedView {
     const { cache } = this.#store;
     const unlessMissed = <T>(found: T | typeof MISS): T | undefined => (found === MISS ? undefined : found);
     return {

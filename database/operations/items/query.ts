@@ -140,7 +140,7 @@ export const query: Operation<QueryRequest> = {
     };
     return (
       localReads.cachedPage(partitions.current.map.of(range.token), read, options, buildResponse) ??
-      buildResponse(await localReads.page(range.token, read, options))
+      (await localReads.page(range.token, read, options, buildResponse))
     );
   },
 };

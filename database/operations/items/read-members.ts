@@ -1,7 +1,6 @@
 /** Helpers shared by the operations that read items. */
 import { type ReadOptions, followSplits, type Partitions } from "../../../replication/partitions.js";
-import { encodeReadRequest } from "../../commands/read-request.js";
-import { decodeFoundItems, type FoundItem } from "../../commands/read-result.js";
+import type { FoundItem } from "../../commands/read-result.js";
 import type { RequestContext } from "../../database.js";
 import { tokenOfItemKey } from "../../records/record-key.js";
 import type { ItemsRead } from "../../transactions/held-items.js";
@@ -38,11 +37,10 @@ export function readItems(
   return followSplits(partitions, async (now) => {
     const { partition, keys } = leadingKeys(now, read.keys);
     const { clauses } = read;
-    const cached = localReads.cachedItems(partition, { keys, clauses }, options);
-    if (cached !== undefined) return cached;
-    const asksForLocks = options.consistency === "strong";
-    const request = encodeReadRequest({ kind: "get", keys, clauses, asksForLocks });
-    const found = decodeFoundItems(await now.read(partition, request, options));
+    const request = { kind: "get", keys, clauses, asksForLocks: options.consistency === "strong" } as const;
+    const found =
+      localReads.cachedItems(partition, request, options) ??
+      (await localReads.items(now, partition, request, options));
     return found.length > 0 ? found : await transactions.items.read(now, { keys, clauses }, options);
   });
 }

@@ -15,7 +15,10 @@ const SECTIONS: readonly (readonly [string, RegExp])[] = [
   ["Global tables", /^covey_global_/],
   ["Backups", /^covey_backup_/],
   ["Background jobs", /^covey_(job|background)_/],
-  ["Leaders and logs", /^covey_(elections|leader|log|operations|quorum|clock|partitions_(leading|w))/],
+  [
+    "Leaders and logs",
+    /^covey_(elections|leader|log|operations|barrier|quorum|clock|partitions_(leading|w))/,
+  ],
   ["Replicas, hints and transfers", /^covey_(partitions|hints|stand_in|catch_up|transfer)/],
   ["Scrub", /^covey_scrub/],
   ["Members and topology", /^covey_(gossip|peers|topology)/],

@@ -106,6 +106,18 @@ export const messagesByKind = {
     round: count,
     commitIndex: count,
   }),
+  barrierRequest: fc.record({
+    kind: fc.constant("barrierRequest" as const),
+    requestId: count,
+    checks: pair.chain((two) =>
+      fc.array(fc.record({ ...replica, ballot: fc.constantFrom(...two) }), { maxLength: 5 }),
+    ),
+  }),
+  barrierReply: fc.record({
+    kind: fc.constant("barrierReply" as const),
+    requestId: count,
+    results: fc.array(fc.record({ isConfirmed: fc.boolean(), commitIndex: count }), { maxLength: 5 }),
+  }),
   commitRequest: fc.record({
     kind: fc.constant("commitRequest" as const),
     ...replica,

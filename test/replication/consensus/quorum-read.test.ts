@@ -187,35 +187,35 @@ describe("a strongly consistent read's fallback from the leader to a quorum of r
 describe("strongly consistent reads on a congested network", () => {
   it("delay falling back to a quorum read while the leader is still answering other reads", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
-    const [, replica] = scene.nodes;
+    const outsider = scene.nodes[3];
     let lost = false;
     scene.cluster.network.tap = (_from, _to, message): void => {
       if (message.kind !== "forwardReply" || lost) return;
       lost = true;
       (message as { requestId: number }).requestId += 1_000;
     };
-    const late = replica.driver.read(0, encodeRead(["x"]), { consistency: "strong" });
+    const late = outsider.driver.read(0, encodeRead(["x"]), { consistency: "strong" });
     await scene.world.run(scene.world.nowMs + 100, () => lost);
     for (let i = 0; i < 8; i++) {
-      expect((await scene.read(replica)).value).toBe(1);
+      expect((await scene.read(outsider)).value).toBe(1);
       await scene.pass(20);
     }
     expect(lost).toBe(true);
-    expect(replica.driver.quorumReads.begun).toBe(0);
+    expect(outsider.driver.quorumReads.begun).toBe(0);
     // This read must still fall back to a quorum, because the leader could be cut off from only this partition's
     // voters.
     expect(decodeRead(await scene.world.within(500, late))).toEqual([1]);
-    expect(replica.driver.quorumReads).toMatchObject({ begun: 1, replied: 1 });
+    expect(outsider.driver.quorumReads).toMatchObject({ begun: 1, replied: 1 });
   });
 
   it("are refused before they overload the link to the requesting node, while writes still succeed", async () => {
     const scene = await new Scene().start();
-    const [, replica] = scene.nodes;
+    const outsider = scene.nodes[3];
     scene.cluster.network.waitingBytes = 33 * 1024 * 1024;
-    await expect(scene.read(replica)).rejects.toThrow(/too many requests in flight/);
-    await scene.write(replica, 2);
+    await expect(scene.read(outsider)).rejects.toThrow(/too many requests in flight/);
+    await scene.write(outsider, 2);
     scene.cluster.network.waitingBytes = 0;
-    expect((await scene.read(replica)).value).toBe(2);
+    expect((await scene.read(outsider)).value).toBe(2);
   });
 
   it("get no replies to their fallback quorum read until the congestion clears", async () => {

@@ -19,6 +19,8 @@ import {
   RegisterMachine,
   type RegisterCommand,
 } from "../../simulator/log/register-machine.js";
+import { DEFAULT_REPLICATION_SETTINGS } from "../../../replication/settings.js";
+import { ManualClock } from "../../support/manual-clock.js";
 import { WHOLE_RANGE } from "../../support/local-partitions.js";
 import { writeRequest } from "./write-request.js";
 import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
@@ -36,8 +38,14 @@ export class Leader {
   readonly operations = new OperationTable({ windowMs: 10_000, windowMsMin: 1_000 });
   readonly machine = new RegisterMachine();
   readonly reads = new StrongReads({
+    context: {
+      clock: new ManualClock(),
+      settings: DEFAULT_REPLICATION_SETTINGS,
+      barriers: { join: () => false },
+    },
     replica: this.consensus,
     visibleIndex: 0,
+    wake: () => undefined,
     serve: () => {
       throw new Error("nobody reads");
     },

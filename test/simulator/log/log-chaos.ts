@@ -3,6 +3,7 @@
  * cluster must converge, and the history is checked. The seed determines everything, and individual faults can be
  * skipped.
  */
+import { CLUSTER_VERSION_0_2 } from "../../../core/version.js";
 import { LogAgreement } from "../../checkers/log-agreement.js";
 import { MonotonicReads } from "../../checkers/monotonic-reads.js";
 import { InvariantViolation } from "../../checkers/violation.js";
@@ -46,7 +47,9 @@ export async function runChaos(options: ChaosOptions): Promise<SeedReport> {
     corruptible,
   });
   const machine = options.machine === undefined ? {} : { machine: options.machine };
-  const cluster = new ReplicaCluster(world, { ...shape, ...machine, observer: watch });
+  // Before an upgrade is finished, all strong reads take the path that is otherwise only for failed barriers.
+  const version = options.seed % 4 === 0 ? { clusterVersion: CLUSTER_VERSION_0_2 } : {};
+  const cluster = new ReplicaCluster(world, { ...shape, ...machine, ...version, observer: watch });
   cluster.network.intercept = ({ from, message }) => {
     watch.sent(
       cluster.nodes.find(({ name }) => name === from)!,
@@ -103,6 +106,8 @@ export function countsOf(
     transfers,
     "stand-ins asked": delivered("hintRequest"),
     "stand-ins' offers": delivered("hintOffer"),
+    "barrier reads": nodesUp.reduce((sum, { driver }) => sum + driver.barrierReads.passed, 0),
+    "barriers failed": nodesUp.reduce((sum, { driver }) => sum + driver.barrierReads.failed, 0),
     "quorum reads": nodesUp.reduce((sum, { driver }) => sum + driver.quorumReads.replied, 0),
     scrubs: integrity.scrubs,
     "scrubs given up": integrity.scrubsGivenUp,

@@ -17,6 +17,8 @@ describe("the simulation of log replication under random faults", () => {
       "hand-overs",
       "repeated",
       "unknown",
+      "barrier reads",
+      "barriers failed",
       ...others,
     ];
     const tally = await runTestSeeds("log", SEEDS, {

@@ -31,6 +31,8 @@ export interface NodeLayer extends Pick<
 export interface ClusterOptions extends ProcessOptions {
   readonly nodeCount: number;
   readonly replicationFactor: number;
+  /** Defaults to the newest. */
+  readonly clusterVersion?: number;
   readonly machine?: () => PartitionMachine;
   /** Creates the layer above replication. If set, the layer's state machine is used instead of `machine`. */
   readonly layer?: (node: ReplicaNode) => NodeLayer;

@@ -5,6 +5,7 @@
 import type { Background } from "../../../core/background.js";
 import { nextInteger, SeededRandom } from "../../../core/random.js";
 import type { Scheduler } from "../../../core/scheduler.js";
+import { CLUSTER_VERSIONS } from "../../../core/version.js";
 import { CACHED_KEYS } from "../../../database/records/cached-keys.js";
 import { ReplicationDriver } from "../../../replication/replication-driver.js";
 import { SystemMachine } from "../../../replication/system-group/system-machine.js";
@@ -96,6 +97,7 @@ export class ReplicaNode extends SimulatedProcess {
     const driver = new ReplicationDriver({
       self: this.nodeId,
       startId: this.identity.startId,
+      clusterVersion: () => options.clusterVersion ?? CLUSTER_VERSIONS.max,
       store,
       clock,
       background: this.background,

@@ -18,6 +18,7 @@ const REPLIES: Partial<Record<Kind, readonly Kind[]>> = {
   prepare: ["promised"],
   fetch: ["fetched"],
   commitRequest: ["commitReply"],
+  barrierRequest: ["barrierReply"],
   quorumRead: ["quorumReadReply"],
   forward: ["forwardReply"],
 };

@@ -14,8 +14,8 @@ import { globalTables } from "./global/global-tables.js";
 import { splits } from "./splits.js";
 import { vectors } from "./vectors/vectors.js";
 
-/** With one of these workloads, the upgrade leads to an imaginary next version instead of this build's newest. */
-const NEED_NEWEST = [splits, globalTables, vectors, bulkLoads].map(({ name }) => name);
+/** With one of these workloads, the upgrade starts from the version of release 0.2 instead of the oldest. */
+const NEED_0_2 = [splits, globalTables, vectors, bulkLoads].map(({ name }) => name);
 const NODES_MAX = 6;
 
 export const upgrade: WorkloadKind = {
@@ -42,8 +42,8 @@ class Upgrade implements Workload {
 
   constructor(run: Run) {
     this.#run = run;
-    const { min, max } = CLUSTER_VERSIONS;
-    const old = run.plan.workloads.some((name) => NEED_NEWEST.includes(name)) ? max : min;
+    const { min } = CLUSTER_VERSIONS;
+    const old = run.plan.workloads.some((name) => NEED_0_2.includes(name)) ? CLUSTER_VERSION_0_2 : min;
     this.#next = old + 1;
     this.#oldBuild = { release: "old", supported: { min, max: old } };
     this.#newBuild = { release: "next", supported: { min: old, max: this.#next } };

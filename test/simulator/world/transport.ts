@@ -4,6 +4,8 @@
  * If the end with the smaller id lists the other as on demand, the link also needs a `connect` from either end.
  */
 import type { ClusterId, NodeId, StoreId } from "../../../core/ids.js";
+import { CLUSTER_VERSION_0_3 } from "../../../core/version.js";
+import { InvariantViolation } from "../../checkers/violation.js";
 import { validateHello, type Hello } from "../../../node/peer/hello.js";
 import { PROTOCOL_VERSION } from "../../../node/peer/peer-limits.js";
 import type { PeerNetwork, TransportOptions } from "../../../node/runtime/platform.js";
@@ -76,6 +78,12 @@ export class SimulatedTransport implements PeerNetwork {
   send(to: NodeId, message: PeerMessage, way: "send" | "sendBulk" = "send"): void {
     if (to === this.#options.self.nodeId) throw new Error("a node cannot send messages to itself");
     const link = this.#byId.get(to);
+    if (
+      message.kind === "barrierRequest" &&
+      link?.up &&
+      link.other.#options.versions().max < CLUSTER_VERSION_0_3
+    )
+      throw new InvariantViolation("S28", `${to} gets a barrier, but its build does not know them`);
     if (link !== undefined && (link.up || message.kind === "control")) this.#wire[way](link.name, message);
   }
 
