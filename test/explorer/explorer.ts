@@ -15,8 +15,11 @@ export interface ExplorerOptions {
   readonly firstLeader?: string;
   /** Maximum number of strong reads in one world, across all replicas. Defaults to 0. */
   readonly readsMax?: number;
-  /** In random walks, the chance at each step that another node is cut off from all but barriers. Defaults to 0. */
-  readonly cutChance?: number;
+  /**
+   * Makes random walks uneven, so that some replicas fall far behind: nodes are cut off for long stretches, and most
+   * steps only deliver messages.
+   */
+  readonly isUneven?: boolean;
   /** Maximum number of campaigns and writes for each node. */
   readonly leaders: Readonly<Record<string, { readonly campaigns: number; readonly writes: number }>>;
   /** Maximum number of crashes in one world, across all replicas. */
@@ -56,6 +59,8 @@ interface InFlightMessage {
   readonly name: string;
   readonly input: Extract<Input, { kind: "message" }>;
 }
+
+const NO_NODES: ReadonlySet<string> = new Set();
 
 /** Explores all worlds breadth-first. */
 export function explore(options: ExplorerOptions): Exploration {
@@ -111,15 +116,12 @@ class Explorer {
   }
 
   randomWalks(random: Random, count: number): Exploration {
-    const { cutChance = 0 } = this.#options;
     for (let i = 0; i < count; i++) {
       let world = this.#firstWorld;
-      let cut: string | undefined;
+      const cut = new Set<string>();
       try {
         while (world.depth < this.#options.depthMax) {
-          if (cutChance > 0 && (world.depth === 0 || random.next() < cutChance))
-            cut = this.#nodes[nextInteger(random, this.#nodes.length + 1)];
-          const moves = [...this.#moves(world, cut)];
+          const moves = this.#options.isUneven ? this.#unevenMoves(world, cut, random) : this.#moves(world);
           if (moves.length === 0) break;
           world = moves[nextInteger(random, moves.length)]!();
           this.#isNew(world);
@@ -174,19 +176,36 @@ class Explorer {
     return true;
   }
 
-  /**
-   * Yields a function for each possible next step. Calling the function takes the step. The node `cut` exchanges only
-   * the messages of barriers, and learns of no new configuration.
-   */
-  *#moves(world: World, cut?: string): Generator<() => World> {
+  /** Returns a function for each possible next step. Calling the function takes the step. */
+  #moves(world: World): (() => World)[] {
+    return [...this.#deliveries(world, NO_NODES), ...this.#actions(world, NO_NODES)];
+  }
+
+  /** Returns some of the possible steps, after it has perhaps cut a node off or brought one back. */
+  #unevenMoves(world: World, cut: Set<string>, random: Random): (() => World)[] {
+    const node = this.#nodes[nextInteger(random, this.#nodes.length)]!;
+    const isFull = cut.size >= (this.#nodes.length - 1) / 2;
+    if (world.depth === 0 || random.next() < 0.05) if (!cut.delete(node) && !isFull) cut.add(node);
+    const deliveries = [...this.#deliveries(world, cut)];
+    return deliveries.length > 0 && random.next() < 0.95
+      ? deliveries
+      : [...deliveries, ...this.#actions(world, cut)];
+  }
+
+  /** Nodes in `cut` exchange only the messages of barriers. */
+  *#deliveries(world: World, cut: ReadonlySet<string>): Generator<() => World> {
     let last: number | undefined;
     for (const [place, number] of world.inFlight.entries()) {
       if (number === last) continue; // duplicate message
       last = number;
       const { to, input } = this.#messages[number]!;
-      const isCut = input.from === cut || this.#nodes[to] === cut;
+      const isCut = cut.has(input.from) || cut.has(this.#nodes[to]!);
       if (!isCut || "read" in input.message) yield () => this.#deliver(world, place);
     }
+  }
+
+  /** Nodes in `cut` learn of no new configuration. */
+  *#actions(world: World, cut: ReadonlySet<string>): Generator<() => World> {
     const configuration = this.#newestConfiguration(world);
     // Reads do not affect each other, and many at a time would crowd out the other steps of a walk.
     const isReading = world.inFlight.some((number) => "read" in this.#messages[number]!.input.message);
@@ -201,7 +220,7 @@ class Explorer {
       if (knowsLeader && !isReading) yield* this.#spend(world, index, "read", `read ${node}`, read);
       yield* this.#spend(world, index, "crash", `crash ${node}`, { kind: "crash" });
       const configure = `configure ${node} ${configuration.epoch}`;
-      if (epoch < configuration.epoch && node !== cut)
+      if (epoch < configuration.epoch && !cut.has(node))
         yield () => this.#step(world, world, index, configure, { kind: "configure", configuration });
     }
   }

@@ -11,6 +11,7 @@ import type {
   LogEntry,
   ConsensusMessage,
 } from "../../replication/consensus/messages.js";
+import { isVoter } from "../../replication/consensus/quorum.js";
 import type { ReadBarrier } from "../../replication/consensus/read-barrier.js";
 import { Replica } from "../../replication/consensus/replica.js";
 import { DEFAULT_REPLICA_SETTINGS } from "../../replication/consensus/replica-settings.js";
@@ -33,10 +34,10 @@ export type Input =
   | { readonly kind: "crash" };
 
 /**
- * The state that a crash destroys. With `lastWrite`, the replica knows that it may have lost that (R39). `promise` and
- * `log` are not realistic, and prove that the search can find bugs.
+ * The state that a crash destroys. With `olderCopy`, the replica returns as it was before its last promise, and so has
+ * no vote (R16). `promise` and `log` are not realistic, and prove that the search can find bugs.
  */
-export type Loss = "nothing" | "lastWrite" | "promise" | "log";
+export type Loss = "nothing" | "olderCopy" | "promise" | "log";
 
 export interface NodeState {
   readonly id: number;
@@ -65,7 +66,7 @@ interface Outgoing {
 interface Disk {
   promised: Ballot;
   log: readonly LogEntry[];
-  beforeLastWrite: Pick<Disk, "promised" | "log"> | undefined;
+  beforeLastPromise: Pick<Disk, "promised" | "log"> | undefined;
 }
 
 interface Known extends NodeState {
@@ -111,7 +112,7 @@ export class NodeStates {
 
   /** Replays `inputs`. Returns the final state and the messages sent in the last step. */
   #run(inputs: readonly Input[]): Step {
-    const disk: Disk = { promised: BALLOT_NONE, log: [], beforeLastWrite: undefined };
+    const disk: Disk = { promised: BALLOT_NONE, log: [], beforeLastPromise: undefined };
     let boot = 1;
     let consensus = this.#start(disk, boot, this.#configuration);
     const barriers = new Map<string, ReadBarrier>();
@@ -122,7 +123,7 @@ export class NodeStates {
       if (input.kind === "crash") {
         if (this.#loss === "promise") disk.promised = BALLOT_NONE;
         if (this.#loss === "log") disk.log = [];
-        if (this.#loss === "lastWrite") Object.assign(disk, disk.beforeLastWrite);
+        if (this.#loss === "olderCopy") Object.assign(disk, disk.beforeLastPromise);
         consensus = this.#start(disk, ++boot, consensus.configuration);
         barriers.clear();
       } else if (input.kind === "campaign") {
@@ -152,7 +153,8 @@ export class NodeStates {
       id: this.#states.length,
       inputs,
       isOpen: consensus.isOpen,
-      canCampaign: !consensus.isLeading && !consensus.isCampaigning,
+      canCampaign:
+        isVoter(consensus.configuration, this.#self) && !consensus.isLeading && !consensus.isCampaigning,
       knowsLeader: consensus.leader !== undefined,
       epoch: consensus.configuration.epoch,
       openedEpoch: consensus.openedEpoch,
@@ -185,8 +187,7 @@ export class NodeStates {
         promised: disk.promised,
         commitIndex: 0,
         tail,
-        canVote: true,
-        hasDamagedTail: boot > 1 && this.#loss === "lastWrite",
+        canVote: boot === 1 || this.#loss !== "olderCopy",
       },
     });
   }
@@ -208,7 +209,7 @@ function drain(consensus: Replica, disk: Disk): Outgoing[] {
     const { write, send, sendAfterWrite } = consensus.takeOutput();
     sent.push(...send, ...sendAfterWrite);
     if (write === undefined) return sent;
-    disk.beforeLastWrite = { promised: disk.promised, log: disk.log };
+    if (write.promised !== undefined) disk.beforeLastPromise = { promised: disk.promised, log: disk.log };
     disk.log = [...disk.log.slice(0, (write.truncateFrom ?? Infinity) - 1), ...write.append];
     if (write.promised !== undefined) disk.promised = write.promised;
     consensus.persisted(write.mark, 0);

@@ -26,13 +26,13 @@ export function walk(seed: number): Exploration {
 const once = { campaigns: 1, writes: 1 };
 const READ_WALKS = {
   "a restart": { configurations: [THREE], leaders: { n1: once, n2: once }, crashesMax: 1 },
-  "a lost vote": { configurations: [THREE], leaders: { n2: once }, crashesMax: 1, loss: "lastWrite" },
+  "a lost vote": { configurations: [THREE], leaders: { n2: once }, crashesMax: 1, loss: "olderCopy" },
   "five voters": { configurations: [FIVE], leaders: { n1: once, n2: once }, crashesMax: 0 },
   "a move": {
     configurations: MOVE,
     leaders: { n4: { campaigns: 2, writes: 1 } },
     crashesMax: 0,
-    depthMax: 150,
+    depthMax: 250,
   },
 } satisfies Record<string, Partial<ExplorerOptions>>;
 
@@ -41,8 +41,8 @@ export function readWalks(seed: number): [string, Exploration][] {
   const shared = {
     firstLeader: "n1",
     readsMax: Infinity,
-    cutChance: 0.03,
-    depthMax: 70,
+    isUneven: true,
+    depthMax: 100,
     worldsMax: Infinity,
   };
   return Object.entries(READ_WALKS).map(([name, options]) => [

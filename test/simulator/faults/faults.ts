@@ -31,6 +31,10 @@ export const FAULT_KINDS = [
   "flap",
   /** A replica has promised a new leader, but can only catch up from the old one. */
   "oldSource",
+  /** A leader is replaced, and does not notice although its links are up. */
+  "unnoticedTakeover",
+  /** The replies to read barriers arrive long after the writes that followed them. */
+  "slowBarriers",
   "pause",
   "longPause",
   /** A node with requests in flight freezes for longer than operation ids are remembered. */

@@ -10,10 +10,14 @@ import type { JournalDamage } from "../world/journal-damage.js";
 import { CALM } from "../world/network.js";
 import type { SimulatedProcess } from "../process.js";
 import { OldSource } from "./old-source.js";
+import { takeOverUnnoticed } from "./unnoticed-takeover.js";
 import type { World } from "../world/world.js";
 
 /** Range of restart delays for a process that exited on its own. */
 const RESTART_MS = [50, 1_000] as const;
+
+/** Mostly within the timeout of a barrier. */
+const SLOW_BARRIER_MS = [20, 130] as const;
 
 const DAY_MS = 86_400_000;
 const PAUSES_MS = { pause: [50, 1_550], longPause: [2_000, 8_000], freeze: [10_500, 16_000] } as const;
@@ -165,6 +169,13 @@ export class Nemesis<Node extends SimulatedProcess = SimulatedProcess> implement
         return true;
       case "oldSource":
         return this.#oldSource.begin();
+      case "unnoticedTakeover":
+        return takeOverUnnoticed(this.#cluster, this.#random, durationMs);
+      case "slowBarriers":
+        network.delay(durationMs, ({ message }) =>
+          message.kind === "barrierReply" ? nextBetween(this.#random, ...SLOW_BARRIER_MS) : 0,
+        );
+        return true;
       case "pause":
       case "longPause":
       case "freeze": {

@@ -71,6 +71,7 @@ export class Network {
    * Called for every outgoing message. Returning true suppresses delivery, and the hook may then call `deliverLater`.
    */
   intercept: ((envelope: Envelope) => boolean) | undefined;
+  readonly #delays = new Set<(envelope: Envelope) => number>();
   /** The latest messages between replicas, oldest first. */
   readonly #remembered: Envelope[] = [];
 
@@ -176,7 +177,14 @@ export class Network {
     this.#world.after(delayMs, () => this.#deliver(from, to, message));
   }
 
+  /** For `durationMs`, delivers each message as much later as `extraMs` says. Infinity drops it. */
+  delay(durationMs: number, extraMs: (envelope: Envelope) => number): void {
+    this.#delays.add(extraMs);
+    this.#world.after(durationMs, () => this.#delays.delete(extraMs));
+  }
+
   healAll(): void {
+    this.#delays.clear();
     for (const key of [...this.#cuts]) {
       const [from, to] = key.split(">") as [NodeId, NodeId];
       this.cut(from, to, false);
@@ -221,6 +229,11 @@ export class Network {
       return;
     }
     if (this.intercept?.({ from, to, message }) === true) return;
+    for (const extraMs of this.#delays) {
+      const ms = extraMs({ from, to, message });
+      if (ms === Infinity) return void this.dropped++;
+      if (ms > 0) return this.deliverLater({ from, to, message }, ms);
+    }
     // Never duplicate a forwarded request. A real stream delivers it once, and a write reported as failed must not take
     // effect later (R10).
     const isReplicas = message.kind !== "forward" && message.kind !== "forwardReply";
