@@ -123,6 +123,7 @@ class CoveyNode implements RunningNode {
         get cacheStats() {
           return nodeStore.cacheStats;
         },
+        mutationCount: () => nodeStore.mutationCount,
         stats: () => storeFiles.stats(),
       },
       silentMs: () => this.#disk.silentMs,

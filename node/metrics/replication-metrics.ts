@@ -11,7 +11,7 @@ export function registerReplicationMetrics(
     readonly replication: ReplicationDriver;
     readonly transport: {
       readonly oversizedMessages: number;
-      readonly sent: { readonly frames: number; readonly bytes: number };
+      readonly sent: { readonly messages: number; readonly frames: number; readonly bytes: number };
       links(): readonly { readonly up: boolean }[];
     };
   },
@@ -40,6 +40,11 @@ export function registerReplicationMetrics(
     "covey_peers_linked",
     "Peers connected to this node.",
     () => transport.links().filter(({ up }) => up).length,
+  );
+  counter(
+    "covey_peers_sent_messages_total",
+    "Messages queued for other nodes.",
+    () => transport.sent.messages,
   );
   counter(
     "covey_peers_sent_frames_total",

@@ -19,6 +19,7 @@ export interface StorageParts {
   readonly store: {
     readonly syncs: LatencyHistogram;
     readonly cacheStats: CacheStats | undefined;
+    mutationCount(): number;
     /** Resolves to undefined while no store is open. */
     stats(): Promise<StoreStats | undefined>;
   };
@@ -50,6 +51,9 @@ export function registerStorageMetrics(registry: Registry, parts: StorageParts):
   });
 
   const counter = metricsOf(registry, "counter");
+  counter("covey_store_mutations_total", "Rows written or deleted, including those of the logs.", () =>
+    store.mutationCount(),
+  );
   const ofCache = (stat: keyof CacheStats) => (): number => store.cacheStats?.[stat] ?? 0;
   counter("covey_cache_hits_total", "Reads of a row or a range served from the row cache.", ofCache("hits"));
   counter(

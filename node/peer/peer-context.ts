@@ -47,7 +47,7 @@ export interface PeerContext {
   /** Returns true if a peer started from an outdated copy of its store, according to this node's records. */
   isOutdated(start: StoreStart): boolean;
   /** What all streams have sent. */
-  readonly sent: { frames: number; bytes: number };
+  readonly sent: { messages: number; frames: number; bytes: number };
   /** Counts a message that was dropped because it cannot fit in a frame. */
   countOversized(): void;
   /** Registers a new stream, so that `stop` can wait for it to end. */

@@ -78,7 +78,7 @@ export function newCounters(): StreamCounters {
 interface StreamContext {
   readonly clock: Clock;
   readonly queueMemory: MemoryShare;
-  readonly sent: { frames: number; bytes: number };
+  readonly sent: { messages: number; frames: number; bytes: number };
   /** If absent, the stream uses plaintext. */
   readonly certificates?: NodeCertificates | undefined;
 }
@@ -191,6 +191,7 @@ export class PeerStream {
     const offer = this.#outbox.offer(message, this.#sentOwners);
     if (offer === "taken") {
       this.#counters.messagesSent++;
+      this.#sent.messages++;
       this.#scheduleFlush();
     }
     return offer;

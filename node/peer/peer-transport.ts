@@ -78,7 +78,7 @@ export class PeerTransport implements Transport {
   #lastRefusal = "";
   #oversizedMessages = 0;
   /** Totals over all peers, including former ones. */
-  readonly sent = { frames: 0, bytes: 0 };
+  readonly sent = { messages: 0, frames: 0, bytes: 0 };
 
   constructor(options: PeerTransportOptions) {
     const {

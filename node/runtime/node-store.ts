@@ -15,7 +15,7 @@ import type { ReplicationDriver } from "../../replication/replication-driver.js"
 import { PeerStoreTracker, type StorePeer } from "../../cluster/peer-store-tracker.js";
 import { votersOf } from "../../ring/configuration.js";
 import { CachedStore } from "../../storage/cache/cached-store.js";
-import type { CacheStats, RowCache } from "../../storage/cache/row-cache.js";
+import type { CacheStats } from "../../storage/cache/row-cache.js";
 import { StoreCorruptError, StoreOutdatedError, StoreFailedError } from "../../storage/errors.js";
 import { DAMAGED_TAIL } from "../../storage/directory/node-identity.js";
 import { admitStore } from "../../storage/directory/store-admission.js";
@@ -39,7 +39,7 @@ export interface NodeStoreOptions extends Pick<RuntimeContext, "config" | "direc
 export class NodeStore {
   readonly #options: NodeStoreOptions;
   #store: GrowingStore | undefined;
-  #cache: RowCache | undefined;
+  #cached: CachedStore | undefined;
   #cancel: () => void = () => undefined;
   readonly #checkOnce = singleFlight(() => this.#check().catch(this.#options.onFailure));
   #replication: ReplicationDriver | undefined;
@@ -58,7 +58,11 @@ export class NodeStore {
 
   /** Undefined until the store is open. */
   get cacheStats(): CacheStats | undefined {
-    return this.#cache?.stats;
+    return this.#cached?.cache.stats;
+  }
+
+  get mutationCount(): number {
+    return this.#cached?.mutationCount ?? 0;
   }
 
   get distrusted(): boolean {
@@ -110,7 +114,7 @@ export class NodeStore {
     }
     this.#store = new GrowingStore(store, () => this.#reopen());
     const cached = new CachedStore(this.#store, { budgetBytes: config.cacheBytes, layout: CACHED_KEYS });
-    this.#cache = cached.cache;
+    this.#cached = cached;
     await this.#openMemory(cached);
     if (this.distrusted)
       logger.error(
@@ -244,7 +248,7 @@ export class NodeStore {
   #open(): Promise<OpenedStore> {
     const { platform, directory, onFailure } = this.#options;
     return platform.storeFiles.open(directory.families!, (cause) => {
-      this.#cache?.stop();
+      this.#cached?.cache.stop();
       onFailure(cause);
     });
   }

@@ -15,6 +15,8 @@ export class CachedStore implements Store {
   readonly cache: RowCache;
   /** Lets other caches track writes. Called when a write is readable, before the writer resumes. */
   onWritten: ((mutations: readonly Mutation[]) => void) | undefined;
+  /** The mutations of all writes so far. */
+  mutationCount = 0;
   readonly #store: Store;
 
   constructor(store: Store, options: RowCacheOptions) {
@@ -75,6 +77,7 @@ export class CachedStore implements Store {
   }
 
   #followed(number: number, mutations: readonly Mutation[], written: Promise<void>): Promise<void> {
+    this.mutationCount += mutations.length;
     // Attach these handlers first, so that the cache sees the outcome before the caller does.
     written.then(
       () => {

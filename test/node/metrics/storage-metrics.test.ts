@@ -11,6 +11,7 @@ it("storage metrics report an unresponsive disk without waiting for it", async (
     dataDirectory: tmpdir(),
     store: {
       cacheStats: undefined,
+      mutationCount: () => 0,
       syncs: new LatencyHistogram(),
       stats: () => (silentMs > 0 ? new Promise(() => undefined) : Promise.resolve(undefined)),
     },
