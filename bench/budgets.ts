@@ -1,46 +1,23 @@
 /**
- * CPU budgets per operation, in microseconds summed over all nodes. They were measured on a minimal prototype with the
- * same architecture, which only parsed, stored and responded (no validation, log or indexes). It ran with 64
- * connections on a 2-core machine with Node 20. Full semantics should add 20 to 40 µs and never double the cost.
+ * The most that one operation may send, write and allocate, summed over three nodes.
+ * `test/end-to-end/operations/budgets.test.ts` checks this, and prints today's counts. Its load differs from the benchmark's: batches
+ * are smaller, and its unoptimized code allocates about half as much again.
+ *
+ * The budgets lie about a tenth above the counts, and a half for frames and syncs, which depend on timing. Lower a budget with
+ * each gain, and raise one only for a reason that the commit states.
  */
-import type { LoadName } from "./load/load-messages.js";
+import type { Traffic } from "./cluster/traffic.js";
+import type { OperationName } from "./load/operations.js";
 
-export const BUDGET_SOURCE = "prototype";
-export const BUDGET_CONNECTIONS = 64;
+export type Budget = Omit<Traffic, "diskBytes">;
 
-export interface Budget {
-  readonly lowMicroseconds: number;
-  readonly highMicroseconds: number;
-}
+/** Heartbeats and timers, which go on beside any load. */
+const IDLE = { messages: 0.05, frames: 0.05, peerBytes: 20, syncs: 0.02, mutations: 0.05 };
 
-/**
- * Returns the budget, or `undefined` if the prototype was not measured for this case. The prototype used HTTP, on
- * clusters of 1 and 3 nodes.
- */
-export function budgetOf(options: {
-  nodes: number;
-  operation: LoadName;
-  durability: "fsync" | "os";
-}): Budget | undefined {
-  const { nodes, operation, durability } = options;
-  if (nodes !== 1 && nodes !== 3) return undefined;
-  switch (operation) {
-    case "GetItemEventual":
-      return nodes === 1 ? exactly(39) : between(45, 50);
-    case "GetItemStrong":
-      return nodes === 1 ? exactly(39) : exactly(84);
-    case "PutItem":
-      if (nodes === 1) return exactly(durability === "fsync" ? 57 : 49);
-      return durability === "fsync" ? between(162, 204) : between(120, 150);
-    default:
-      return undefined;
-  }
-}
-
-function exactly(microseconds: number): Budget {
-  return between(microseconds, microseconds);
-}
-
-function between(lowMicroseconds: number, highMicroseconds: number): Budget {
-  return { lowMicroseconds, highMicroseconds };
-}
+export const BUDGETS = {
+  PutItem: { messages: 3.3, frames: 1.5, peerBytes: 1_650, syncs: 0.75, mutations: 8.1, heapBytes: 102_000 },
+  GetItemStrong: { ...IDLE, messages: 2.6, frames: 1.2, peerBytes: 480, heapBytes: 52_000 },
+  QueryStrong: { ...IDLE, messages: 2.6, frames: 1.2, peerBytes: 19_000, heapBytes: 160_000 },
+  GetItemEventual: { ...IDLE, heapBytes: 31_500 },
+  GetItemUncached: { ...IDLE, heapBytes: 41_500 },
+} satisfies Partial<Record<OperationName, Budget>>;

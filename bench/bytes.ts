@@ -8,7 +8,7 @@ import { parseArgs } from "node:util";
 import { orUsage } from "../test/simulator/seeds/usage.js";
 import { BenchCluster, OWN_BUILD } from "./cluster/bench-cluster.js";
 import { alternatingWindows } from "./cluster/side-by-side.js";
-import { trafficOf, trafficPerOperation } from "./cluster/traffic.js";
+import { countTraffic } from "./cluster/traffic.js";
 import { withServers } from "./cluster/with-servers.js";
 import { spreadText, summarize } from "./comparison/summary.js";
 import { DOCUMENTS } from "./load/documents.js";
@@ -77,7 +77,7 @@ async function writes(build: URL, count = 200_000): Promise<void> {
     await withServers([start(build, 3)], async ([cluster]) => {
       await fillOverHttp(cluster!.httpAddresses, ITEM_COUNT, documentOf);
       await sleep(SETTLE_MS);
-      const before = await trafficOf(cluster!);
+      const trafficPer = await countTraffic(cluster!);
       let done = 0;
       const put = async (call: Call): Promise<void> => {
         while (done++ < count) {
@@ -87,9 +87,7 @@ async function writes(build: URL, count = 200_000): Promise<void> {
       };
       await withCalls(cluster!.httpAddresses, CONNECTIONS, (calls) => Promise.all(calls.map(put)));
       await sleep(SETTLE_MS);
-      console.log(
-        `  ${name}, per PutItem: ${JSON.stringify(trafficPerOperation(before, await trafficOf(cluster!), count))}`,
-      );
+      console.log(`  ${name}, per PutItem: ${JSON.stringify(await trafficPer(count))}`);
     });
 }
 

@@ -9,7 +9,7 @@ import { contest } from "./comparison/contest.js";
 import { coveyRival } from "./comparison/rivals.js";
 import { resultText, type Result } from "./comparison/summary.js";
 import { describeMachine } from "./machine.js";
-import { loadsOf, operationsOf, parseOptions, UsageError } from "./options.js";
+import { parseOptions, setupsOf, UsageError } from "./options.js";
 
 const USAGE =
   "node dist/bench/compare.js --with OTHER/dist [--rounds 12] [--warm-up 20] [the options in bench/README.md]";
@@ -26,16 +26,24 @@ process.env["COVEY_DURABILITY"] = options.durability;
 const builds = [OWN_BUILD, pathToFileURL(`${resolve(options.otherBuild)}/`)];
 const results: (Result & { nodes: number })[] = [];
 console.log("ratio: this build over the other one; median of the rounds (quartiles)");
-for (const nodes of options.nodes) {
+for (const { nodes, flags, loads } of setupsOf(options)) {
   // Start both clusters concurrently, because a cluster that starts first uses a few percent more CPU, regardless of
   // its build.
   const starting = builds.map((build) =>
-    BenchCluster.start({ nodes, nodeFlags: [], build, ...(options.isSecure && { security: FULL_SECURITY }) }),
+    BenchCluster.start({
+      nodes,
+      flags,
+      nodeFlags: [],
+      countsHeap: true,
+      build,
+      ...(options.isSecure && { security: FULL_SECURITY }),
+    }),
   );
   await withServers(starting, async (clusters) => {
-    await Promise.all(clusters.map((cluster) => cluster.fill(options.items, operationsOf(options))));
+    const operations = loads.map(({ operation }) => operation);
+    await Promise.all(clusters.map((cluster) => cluster.fill(options.items, operations)));
     const servers = clusters.map((cluster, i) => coveyRival(i === 0 ? "this" : "other", cluster));
-    for await (const { result } of contest(servers, loadsOf(options), options)) {
+    for await (const { result } of contest(servers, loads, options)) {
       results.push({ nodes, ...result });
       console.log(resultText(result, nodes));
     }

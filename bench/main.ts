@@ -5,19 +5,18 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { BUDGET_SOURCE } from "./budgets.js";
 import { BenchCluster, FULL_SECURITY } from "./cluster/bench-cluster.js";
 import { withServers } from "./cluster/with-servers.js";
 import { describeMachine } from "./machine.js";
 import { measure, type Measured, type Measurement } from "./measurement.js";
 import {
   loadName,
-  loadsOf,
-  operationsOf,
   parseOptions,
+  setupsOf,
   UsageError,
   USAGE,
   type BenchOptions,
+  type Setup,
 } from "./options.js";
 import { profileLines } from "./profile-report.js";
 import { machineLines, measurementLines } from "./report.js";
@@ -39,14 +38,13 @@ async function main(options: BenchOptions): Promise<void> {
   const machine = describeMachine();
   for (const line of machineLines(machine)) console.log(line);
   const measurements: Measurement[] = [];
-  for (const nodes of options.nodes) measurements.push(...(await measureCluster(nodes, options)));
+  for (const setup of setupsOf(options)) measurements.push(...(await measureCluster(setup, options)));
   console.log("");
   for (const line of measurementLines(measurements)) console.log(line);
   const { items, keys, isSecure, durability, firstWarmUpMs, warmUpMs, measureMs } = options;
   const results = {
     machine,
     ...{ items, keys, isSecure, durability, firstWarmUpMs, warmUpMs, measureMs },
-    budgetSource: BUDGET_SOURCE,
     measurements,
   };
   if (options.jsonFile === undefined) console.log(`\n${JSON.stringify(results)}`);
@@ -54,13 +52,16 @@ async function main(options: BenchOptions): Promise<void> {
   failOnErrors(measurements);
 }
 
-async function measureCluster(nodes: number, options: BenchOptions): Promise<Measurement[]> {
-  const profiles = options.profileDirectory && resolve(options.profileDirectory, `${nodes}-nodes`);
+async function measureCluster({ nodes, flags, loads }: Setup, options: BenchOptions): Promise<Measurement[]> {
+  const profiles =
+    options.profileDirectory && resolve(options.profileDirectory, `${nodes}-nodes${flags.join("")}`);
   const measured: Measured[] = [];
   if (profiles !== undefined) await mkdir(profiles, { recursive: true });
   console.log(`\nstarting ${nodes} node${nodes === 1 ? "" : "s"}`);
   const starting = BenchCluster.start({
     nodes,
+    flags,
+    countsHeap: true,
     ...(options.isSecure && { security: FULL_SECURITY }),
     nodeFlags:
       profiles === undefined
@@ -68,8 +69,11 @@ async function measureCluster(nodes: number, options: BenchOptions): Promise<Mea
         : ["--cpu-prof", `--cpu-prof-dir=${profiles}`, `--cpu-prof-interval=${SAMPLING_MICROSECONDS}`],
   });
   await withServers([starting], async ([cluster]) => {
-    await cluster!.fill(options.items, operationsOf(options));
-    for (const load of loadsOf(options)) {
+    await cluster!.fill(
+      options.items,
+      loads.map(({ operation }) => operation),
+    );
+    for (const load of loads) {
       const isFirst = measured.at(-1)?.measurement.protocol !== load.protocol;
       const warmUpMs = isFirst ? options.firstWarmUpMs : options.warmUpMs;
       const one = await measure(cluster!, { nodes, ...load }, { ...options, warmUpMs });

@@ -1,8 +1,7 @@
 /** One benchmark case on a cluster of a given size. */
 import { randomInt } from "node:crypto";
-import { BUDGET_CONNECTIONS, budgetOf, type Budget } from "./budgets.js";
 import type { BenchCluster } from "./cluster/bench-cluster.js";
-import { trafficOf, trafficPerOperation, type Traffic } from "./cluster/traffic.js";
+import { countTraffic, type Traffic } from "./cluster/traffic.js";
 import { runWindow } from "./cluster/window.js";
 import { LoadProcess } from "./load/load-process.js";
 import type { LoadResult } from "./load/load.js";
@@ -24,8 +23,6 @@ export interface Measurement extends Scenario {
   readonly clientCpuMicroseconds: number;
   /** Cores used by other processes during the measurement. If this is high, the other results are less reliable. */
   readonly otherCores: number;
-  /** Target for `serverCpuMicroseconds`, or `null` if there is none. */
-  readonly budget: Budget | null;
   /** Per operation. */
   readonly traffic: Traffic;
   readonly errors: number;
@@ -51,7 +48,7 @@ export async function measure(
   scenario: Scenario,
   options: BenchOptions,
 ): Promise<Measured> {
-  const { protocol, operation, nodes, connections, rate } = scenario;
+  const { protocol, operation, connections, rate } = scenario;
   const load = await LoadProcess.start(protocol, {
     operation,
     addresses: protocol === "http" ? cluster.httpAddresses : cluster.grpcAddresses,
@@ -64,7 +61,7 @@ export async function measure(
   });
   try {
     await runWindow({ cluster, load }, options.warmUpMs);
-    const trafficBefore = await trafficOf(cluster);
+    const trafficPer = await countTraffic(cluster);
     const threadsBefore = threadTimes(cluster.processIds);
     const fromMicroseconds = nowMicroseconds();
     const result = await runWindow({ cluster, load }, options.measureMs);
@@ -80,11 +77,7 @@ export async function measure(
       serverCpuMicroseconds: rounded(cpu / operations),
       clientCpuMicroseconds: rounded(cpuMicroseconds / operations),
       otherCores: rounded(result.otherCores),
-      budget:
-        (connections === BUDGET_CONNECTIONS &&
-          budgetOf({ nodes, operation, durability: options.durability })) ||
-        null,
-      traffic: trafficPerOperation(trafficBefore, await trafficOf(cluster), operations),
+      traffic: await trafficPer(operations),
       errors,
       ...(firstError !== undefined && { firstError }),
       verifiedItems: await load.verify(),

@@ -92,6 +92,14 @@ export interface Load {
   readonly rate?: number;
 }
 
+/** A cluster and its loads. */
+export interface Setup {
+  readonly nodes: number;
+  /** Flags of `covey start`. */
+  readonly flags: readonly string[];
+  readonly loads: readonly Load[];
+}
+
 /** The flags and defaults specific to one benchmark program. */
 interface Program {
   readonly flags: readonly (typeof SPECIAL_FLAGS)[number][];
@@ -156,7 +164,7 @@ export function parseOptions(args: readonly string[], { flags, defaults }: Progr
   };
 }
 
-/** Returns the loads to run on each cluster, in order. */
+/** Returns the loads to run for each number of nodes, in order. */
 export function loadsOf(options: BenchOptions): Load[] {
   return options.protocols.flatMap((protocol) => [
     ...options.operations.flatMap((operation) =>
@@ -168,8 +176,16 @@ export function loadsOf(options: BenchOptions): Load[] {
   ]);
 }
 
-export function operationsOf(options: BenchOptions): LoadName[] {
-  return loadsOf(options).map(({ operation }) => operation);
+/** Returns the clusters to start, one after another. GetItemUncached gets its own, with a cache for 1% of the default items. */
+export function setupsOf(options: BenchOptions): Setup[] {
+  const isUncached = ({ operation }: Load) => operation === "GetItemUncached";
+  const loads = loadsOf(options);
+  return options.nodes
+    .flatMap((nodes) => [
+      { nodes, flags: [], loads: loads.filter((load) => !isUncached(load)) },
+      { nodes, flags: ["--cache-size", "512KiB"], loads: loads.filter(isUncached) },
+    ])
+    .filter((setup) => setup.loads.length > 0);
 }
 
 export function loadName({ operation, connections, rate }: Load): string {

@@ -1,9 +1,18 @@
 /** Formats measurements as text tables. */
-import { BUDGET_SOURCE, type Budget } from "./budgets.js";
+import type { Traffic } from "./cluster/traffic.js";
 import type { Machine } from "./machine.js";
 import type { Measurement } from "./measurement.js";
 import { loadName } from "./options.js";
 
+export const TRAFFIC_HEADINGS = [
+  "messages/op",
+  "frames/op",
+  "peer B/op",
+  "syncs/op",
+  "mutations/op",
+  "heap KiB/op",
+  "disk B/op",
+];
 const HEADINGS = [
   "nodes",
   "protocol",
@@ -14,15 +23,10 @@ const HEADINGS = [
   "p99 ms",
   "errors",
   "server µs/op",
-  `${BUDGET_SOURCE} µs/op`,
-  "ratio",
   "server cores",
   "client µs/op",
   "other cores",
-  "frames/op",
-  "peer B/op",
-  "syncs/op",
-  "disk B/op",
+  ...TRAFFIC_HEADINGS,
 ];
 /** Number of left-aligned text columns. The numeric columns after them are right-aligned. */
 const WORDS = 3;
@@ -51,7 +55,7 @@ export function tableLines(rows: readonly (readonly string[])[], words = WORDS):
 }
 
 function rowOf(measurement: Measurement): string[] {
-  const { nodes, protocol, latencyMs, budget, traffic, serverCpuMicroseconds } = measurement;
+  const { nodes, protocol, latencyMs, traffic, serverCpuMicroseconds } = measurement;
   return [
     String(nodes),
     protocol,
@@ -62,20 +66,23 @@ function rowOf(measurement: Measurement): string[] {
     latencyMs.p99.toFixed(2),
     String(measurement.errors),
     serverCpuMicroseconds.toFixed(1),
-    budget ? budgetText(budget) : "-",
-    budget ? (serverCpuMicroseconds / budget.highMicroseconds).toFixed(2) : "-",
     ((serverCpuMicroseconds * measurement.operationsPerSecond) / 1e6).toFixed(2),
     measurement.clientCpuMicroseconds.toFixed(1),
     measurement.otherCores.toFixed(1),
-    traffic.frames.toFixed(2),
-    traffic.peerBytes.toFixed(),
-    traffic.syncs.toFixed(2),
-    traffic.diskBytes.toFixed(),
+    ...trafficCells(traffic),
   ];
 }
 
-function budgetText({ lowMicroseconds, highMicroseconds }: Budget): string {
-  return lowMicroseconds === highMicroseconds
-    ? String(lowMicroseconds)
-    : `${lowMicroseconds}-${highMicroseconds}`;
+/** The cells under `TRAFFIC_HEADINGS`. */
+export function trafficCells(traffic: Traffic): string[] {
+  const cell = (count: number, digits: number) => (Number.isFinite(count) ? count.toFixed(digits) : "-");
+  return [
+    cell(traffic.messages, 2),
+    cell(traffic.frames, 2),
+    cell(traffic.peerBytes, 0),
+    cell(traffic.syncs, 2),
+    cell(traffic.mutations, 2),
+    cell(traffic.heapBytes / 1024, 1),
+    cell(traffic.diskBytes, 0),
+  ];
 }

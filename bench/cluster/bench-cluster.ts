@@ -1,10 +1,14 @@
 /** The nodes of a benchmark, with the means to fill and to measure them. */
 import { readFile } from "node:fs/promises";
-import { fileURLToPath } from "node:url";
+import { connect } from "node:net";
+import { join } from "node:path";
+import { text as textOf } from "node:stream/consumers";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { Connection } from "../../cli/connection.js";
 import type { NodeConfig } from "../../node/config/settings.js";
 import type * as v8Flags from "../../node/v8-flags.js";
 import { LocalNodes } from "../../test/support/local-nodes.js";
+import { REPOSITORY } from "../../test/support/repository.js";
 import type { LoadName } from "../load/load-messages.js";
 import type { Access } from "../load/load.js";
 import { cpuMicrosecondsOf } from "../profile/process-use.js";
@@ -12,8 +16,9 @@ import { fillRecords } from "../ycsb/dynamodb-store.js";
 import { isYcsb } from "../ycsb/workloads.js";
 import { fillTable } from "./bench-table.js";
 
-/** The `dist` folder that this benchmark runs from. */
-export const OWN_BUILD = new URL("../../", import.meta.url);
+/** This repository's `dist` folder. */
+export const OWN_BUILD = pathToFileURL(join(REPOSITORY, "dist/"));
+const HEAP_PROBE = new URL("bench/cluster/heap-probe.js", OWN_BUILD).href;
 const CPU_SECONDS = /^process_cpu_(?:user|system)_seconds_total ([\d.e+-]+)$/gm;
 
 type Security = Pick<NodeConfig, "tls" | "auth" | "encryptAtRest">;
@@ -29,10 +34,12 @@ export class BenchCluster {
   readonly #nodes: LocalNodes;
   /** The indexes of the nodes that have been started. */
   readonly #started: number[];
+  readonly #countsHeap: boolean;
 
-  private constructor(nodes: LocalNodes, count: number, usesTls: boolean) {
+  private constructor(nodes: LocalNodes, count: number, usesTls: boolean, countsHeap: boolean) {
     this.connection = Connection.of({ clusterSecretFile: nodes.secretFile }, { COVEY_TLS: String(usesTls) });
     this.#nodes = nodes;
+    this.#countsHeap = countsHeap;
     this.#started = Array.from({ length: count }, (_, i) => i);
   }
 
@@ -48,10 +55,15 @@ export class BenchCluster {
     readonly nodeFlags: readonly string[];
     readonly build?: URL;
     readonly region?: string;
+    /** Flags of `covey start`. */
+    readonly flags?: readonly string[];
+    /** Whether to load the probe that `allocatedBytes` needs. */
+    readonly countsHeap?: boolean;
     /** Omit for a node's defaults on loopback. */
     readonly security?: Security | undefined;
   }): Promise<BenchCluster> {
     const { nodes, spares = 0, nodeFlags, build = OWN_BUILD, security = DEFAULT_SECURITY } = options;
+    const { flags = [], countsHeap = false } = options;
     const manifest = new URL("../package.json", build);
     const { bin } = JSON.parse(await readFile(manifest, "utf8")) as { bin: { covey: string } };
     const program = fileURLToPath(new URL(bin.covey, manifest));
@@ -61,12 +73,13 @@ export class BenchCluster {
       initialMembers: nodes,
       ...(security.tls && { security: "full" }),
       ...(options.region !== undefined && { environment: { COVEY_REGION: options.region } }),
-      flags: ["--auth", security.auth, "--encrypt-at-rest", String(security.encryptAtRest)],
-      nodeFlags: [...V8_FLAGS, ...nodeFlags],
+      flags: ["--auth", security.auth, "--encrypt-at-rest", String(security.encryptAtRest), ...flags],
+      nodeFlags: [...V8_FLAGS, ...nodeFlags, ...(countsHeap ? ["--import", HEAP_PROBE] : [])],
+      wrapper: (i, directory) => ["env", `HEAP_PROBE_SOCKET=${heapSocket(directory, i)}`],
       program: () => program,
       ignoresSignals: true,
     });
-    return new BenchCluster(started, nodes, security.tls);
+    return new BenchCluster(started, nodes, security.tls, countsHeap);
   }
 
   /** host:port of each node's DynamoDB endpoint. */
@@ -126,13 +139,16 @@ export class BenchCluster {
 
   /** Sums an unlabeled metric over all nodes. Rejects if a node does not respond or lacks the metric. */
   async total(metric: string): Promise<number> {
-    let sum = 0;
-    for (const page of await this.metrics()) {
-      const found = new RegExp(`^${metric} (\\S+)$`, "m").exec(page);
-      if (found === null) throw new Error(`a node does not report ${metric}`);
-      sum += Number(found[1]);
-    }
-    return sum;
+    const total = totalIn(await this.metrics(), metric);
+    if (Number.isNaN(total)) throw new Error(`a node does not report ${metric}`);
+    return total;
+  }
+
+  /** Returns the bytes that all nodes have allocated on their heaps, or NaN without `countsHeap`. Rejects if a node is gone. */
+  async allocatedBytes(): Promise<number> {
+    if (!this.#countsHeap) return NaN;
+    const replies = this.#started.map((i) => textOf(connect(heapSocket(this.#nodes.directory, i))));
+    return (await Promise.all(replies)).reduce((sum, reply) => sum + parseInt(reply), 0);
   }
 
   /** Restarts node `i` after it was killed. Resolves when every node is ready, and rejects on timeout. */
@@ -156,6 +172,16 @@ export class BenchCluster {
     await this.#nodes.stopAll();
     await this.#nodes.remove();
   }
+}
+
+/** Sums an unlabeled metric over pages of metrics. Returns NaN if one lacks it. */
+export function totalIn(pages: readonly string[], metric: string): number {
+  const line = new RegExp(`^${metric} (\\S+)$`, "m");
+  return pages.reduce((sum, page) => sum + Number(line.exec(page)?.[1]), 0);
+}
+
+function heapSocket(directory: string, i: number): string {
+  return join(directory, `heap-${i}`);
 }
 
 function cpuSecondsIn(text: string): number {

@@ -1,32 +1,43 @@
-/** What a cluster sends between its nodes and writes to disk. Unlike CPU time, these counts hardly depend on the machine's speed. */
+/** What a cluster sends, writes and allocates. Unlike CPU time, these counts hardly depend on the machine's speed. */
 import { diskBytesWritten } from "../machine.js";
-import type { BenchCluster } from "./bench-cluster.js";
+import { totalIn, type BenchCluster } from "./bench-cluster.js";
 
-/** Summed over all nodes. */
-export interface Traffic {
-  readonly frames: number;
-  readonly peerBytes: number;
-  readonly syncs: number;
-  /** Includes what other processes write to the same disk. NaN if it is unknown. */
+const METRICS = {
+  messages: "covey_peers_sent_messages_total",
+  frames: "covey_peers_sent_frames_total",
+  peerBytes: "covey_peers_sent_bytes_total",
+  syncs: "covey_disk_sync_duration_seconds_count",
+  mutations: "covey_store_mutations_total",
+};
+
+/** Summed over all nodes. A count is NaN if it is unknown, as are the messages and mutations of release 0.2.0. */
+export interface Traffic extends Readonly<Record<keyof typeof METRICS, number>> {
+  readonly heapBytes: number;
+  /** Includes what other processes write to the same disk. */
   readonly diskBytes: number;
 }
 
-/** Returns the totals since the nodes started. Rejects if a node does not respond. */
-export async function trafficOf(cluster: BenchCluster): Promise<Traffic> {
-  return {
-    frames: await cluster.total("covey_peers_sent_frames_total"),
-    peerBytes: await cluster.total("covey_peers_sent_bytes_total"),
-    syncs: await cluster.total("covey_disk_sync_duration_seconds_count"),
-    diskBytes: diskBytesWritten(),
-  };
-}
+/** Resolves to the counts since `countTraffic`, divided by `operations`. */
+export type TrafficPerOperation = (operations: number) => Promise<Traffic>;
 
-export function trafficPerOperation(before: Traffic, after: Traffic, operations: number): Traffic {
-  const each = (name: keyof Traffic) => Number(((after[name] - before[name]) / operations).toFixed(3));
-  return {
-    frames: each("frames"),
-    peerBytes: each("peerBytes"),
-    syncs: each("syncs"),
-    diskBytes: each("diskBytes"),
+/** Starts counting. It and its result reject if a node does not respond. */
+export async function countTraffic(cluster: BenchCluster): Promise<TrafficPerOperation> {
+  // Rendering the metrics allocates megabytes, so the heap is counted between the two pages.
+  const pagesBefore = await cluster.metrics();
+  const [heapBefore, diskBefore] = [await cluster.allocatedBytes(), diskBytesWritten()];
+  return async (operations) => {
+    const [heap, disk] = [await cluster.allocatedBytes(), diskBytesWritten()];
+    const pages = await cluster.metrics();
+    const each = (count: number) => Number((count / operations).toFixed(3));
+    const grown = (metric: string) => each(totalIn(pages, metric) - totalIn(pagesBefore, metric));
+    return {
+      messages: grown(METRICS.messages),
+      frames: grown(METRICS.frames),
+      peerBytes: grown(METRICS.peerBytes),
+      syncs: grown(METRICS.syncs),
+      mutations: grown(METRICS.mutations),
+      heapBytes: each(heap - heapBefore),
+      diskBytes: each(disk - diskBefore),
+    };
   };
 }

@@ -1,7 +1,7 @@
 /** Warms several servers up, and runs loads against them in alternating windows. */
 import { randomInt } from "node:crypto";
 import { alternatingWindows } from "../cluster/side-by-side.js";
-import { trafficPerOperation, type Traffic } from "../cluster/traffic.js";
+import type { TrafficPerOperation } from "../cluster/traffic.js";
 import type { Metered, Side } from "../cluster/window.js";
 import { LoadProcess } from "../load/load-process.js";
 import type { Access } from "../load/load.js";
@@ -26,7 +26,7 @@ export interface Rival extends Metered {
   /** The table for all loads. Omit for each load's own. */
   readonly table?: string;
   access?(): Promise<Access>;
-  traffic?(): Promise<Traffic>;
+  countTraffic?(): Promise<TrafficPerOperation>;
   stop(): Promise<void>;
 }
 
@@ -73,19 +73,19 @@ async function measure(
 ): Promise<Result> {
   const { rate, rounds, windowMs = rate === undefined ? WINDOW_MS : RATE_WINDOW_MS } = load;
   await alternatingWindows(sides, 1, WINDOW_MS / 2); // Wake the sides that have waited for the others.
-  // The disk counts the writes of all processes, so traffic is known only for a server that runs alone.
-  const alone = sides.length === 1 ? sides[0]!.cluster : undefined;
-  const before = await alone?.traffic?.();
+  const counters = await Promise.all(sides.map(async ({ cluster }) => cluster.countTraffic?.()));
   const windows = await alternatingWindows(sides, rounds, windowMs);
-  const after = await alone?.traffic?.();
-  const operations = windows[0]!.reduce((sum, window) => sum + window.operations, 0);
+  const traffic = await Promise.all(
+    windows.map(async (own, i) => counters[i]?.(own.reduce((sum, window) => sum + window.operations, 0))),
+  );
   return {
     ...load,
-    ...(before && after && { traffic: trafficPerOperation(before, after, operations) }),
     servers: summarize(windows).map((summary, i) => ({
       name: sides[i]!.cluster.name,
       warmUp: warmUps[i]!,
       ...summary,
+      // The disk counts the writes of all processes, so they are known only for a server that runs alone.
+      ...(traffic[i] && { traffic: { ...traffic[i], ...(sides.length > 1 && { diskBytes: NaN }) } }),
     })),
   };
 }

@@ -60,7 +60,7 @@ export function sectionOf(run: Run): string {
 
 export function costTable({ results }: Run): string {
   const rows = results.map((result) => {
-    const { peerBytes, diskBytes, syncs } = result.traffic!;
+    const { peerBytes, diskBytes, syncs } = result.servers[0]!.traffic!;
     const cpu = cpuText(result.servers[0]!);
     return [workloadName(result), cpu, numberText(peerBytes), numberText(diskBytes), numberText(syncs, 2)];
   });

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { BenchCluster, FULL_SECURITY, OWN_BUILD } from "../cluster/bench-cluster.js";
-import { trafficOf } from "../cluster/traffic.js";
+import { countTraffic } from "../cluster/traffic.js";
 import { putOverHttp } from "../load/http-table.js";
 import { FIRST_REVISION, itemOf, TABLE, toWireItem } from "../load/items.js";
 import type { BenchOptions, Load } from "../options.js";
@@ -38,7 +38,7 @@ export function coveyRival(name: string, cluster: BenchCluster): Rival {
     grpcAddresses: cluster.grpcAddresses,
     access: () => cluster.access(),
     cpuMicroseconds: () => cluster.cpuMicroseconds(),
-    traffic: () => trafficOf(cluster),
+    countTraffic: () => countTraffic(cluster),
     stop: () => cluster.stop(),
   };
 }

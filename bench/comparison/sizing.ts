@@ -25,11 +25,11 @@ const DOLLARS = {
 
 /** Returns the page's blocks by name. */
 export function sizingBlocks(run: Run): Record<string, string> {
-  const resultOf = (name: string) => run.results.find(({ operation }) => operation === name)!;
-  const cpuOf = (name: string) => resultOf(name).servers[0]!.cpu!.value;
+  const serverOf = (name: string) => run.results.find(({ operation }) => operation === name)!.servers[0]!;
+  const cpuOf = (name: string) => serverOf(name).cpu!.value;
   const write = roundUp(cpuOf("PutItem") * LARGE_CLUSTER_FACTOR, PLAN_STEP_MICROSECONDS);
   const read = roundUp(cpuOf("GetItemStrong") * READ_MARGIN, PLAN_STEP_MICROSECONDS);
-  const { peerBytes, diskBytes, syncs } = resultOf("PutItem").traffic!;
+  const { peerBytes, diskBytes, syncs } = serverOf("PutItem").traffic!;
   const coreRate = (BUSY_SHARE * 1e6) / write;
   const megabytes = (CORES_MAX * coreRate * diskBytes * COMPACTION_FACTOR) / 1e6;
   const written = Number.isNaN(megabytes) ? "an unknown number of bytes" : `about ${rough(megabytes, 2)} MB`;
@@ -41,7 +41,7 @@ export function sizingBlocks(run: Run): Record<string, string> {
     ].join("\n\n"),
     limit: `**Extrapolated.** By the formula above, ${CLUSTER_NODES_MAX} nodes take about ${rough(CLUSTER_NODES_MAX * coreRate, 2)} writes per second.`,
     disks: `A machine with ${CORES_MAX} cores at the planned load then writes ${written} per second, with about ${rough(CORES_MAX * coreRate * syncs, 2)} syncs per second.`,
-    money: moneyText(coreRate, peerBytes, resultOf("Load").traffic!.peerBytes),
+    money: moneyText(coreRate, peerBytes, serverOf("Load").traffic!.peerBytes),
   };
 }
 

@@ -4,7 +4,7 @@ import type { Window } from "../cluster/window.js";
 import { latencyOf } from "../load/load.js";
 import { median, quantile } from "../load/quantile.js";
 import { loadName, type Load } from "../options.js";
-import { tableLines } from "../report.js";
+import { tableLines, TRAFFIC_HEADINGS, trafficCells } from "../report.js";
 import type { WarmUp } from "./warm-up.js";
 
 /** A value, with the quartiles of the rounds. */
@@ -36,14 +36,14 @@ interface Summary extends Stats {
 export interface ServerResult extends Summary {
   readonly name: string;
   readonly warmUp: WarmUp;
+  /** Per operation. Only Covey reports it. */
+  readonly traffic?: Traffic;
 }
 
 export interface Result extends Load {
   readonly rounds: number;
   /** This build comes first. */
   readonly servers: readonly ServerResult[];
-  /** Per operation. */
-  readonly traffic?: Traffic;
 }
 
 type Stat = (windows: readonly Window[]) => number;
@@ -64,7 +64,7 @@ export function summarize(windows: readonly (readonly Window[])[]): Summary[] {
   });
 }
 
-/** Formats a title and a table with one row per server, and one of ratios for each but the first. */
+/** Formats a title and a table with one row per server, and one of ratios for each but the first. The counts follow. */
 export function resultText(result: Result, nodes: number): string {
   const rows = result.servers.flatMap((server) => {
     const { name, throughput, cpu, p50, p99, ratios, warmUp } = server;
@@ -90,7 +90,11 @@ export function resultText(result: Result, nodes: number): string {
     "warm-up",
   ];
   const title = `${loadName(result)}, ${nodes} node${nodes === 1 ? "" : "s"}, ${result.protocol}`;
-  return ["", title, ...tableLines([headings, ...rows], 1)].join("\n");
+  const counts = result.servers.flatMap(({ name, traffic }) =>
+    traffic ? [[name, ...trafficCells(traffic)]] : [],
+  );
+  const countLines = counts.length === 0 ? [] : tableLines([["", ...TRAFFIC_HEADINGS], ...counts], 1);
+  return ["", title, ...tableLines([headings, ...rows], 1), ...countLines].join("\n");
 }
 
 export function spreadText(spread: Spread | undefined, digits = 0): string {

@@ -65,11 +65,13 @@ export class GrpcSession implements Session {
         if (isChecked) checkNativeItem(item, subject);
         return;
       }
-      case "Query": {
+      case "Query":
+      case "QueryStrong": {
         const { items } = await this.#client.query({
           tableName: TABLE,
           keyConditionExpression: "pk = :pk",
           expressionAttributeValues: { ":pk": keyOf(subject).pk },
+          ...(kind === "QueryStrong" && { consistentRead: true }),
         });
         if (isChecked) checkPage(items, subject / ITEMS_PER_KEY, checkNativeItem);
       }

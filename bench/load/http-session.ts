@@ -98,9 +98,11 @@ export class HttpSession implements Session {
       case "GetItemStrong":
         return this.#request(worker, "GetItem", { Key, ConsistentRead: true });
       case "Query":
+      case "QueryStrong":
         return this.#request(worker, "Query", {
           KeyConditionExpression: "pk = :pk",
           ExpressionAttributeValues: toWireItem({ ":pk": partitionKeyOf(0) }),
+          ...(kind === "QueryStrong" && { ConsistentRead: true }),
         });
       case "UpdateItem":
         return this.#request(worker, "UpdateItem", {
@@ -125,7 +127,7 @@ export class HttpSession implements Session {
 
 /** Verifies sampled responses, and any response too short to contain its items. */
 function check({ kind, item, isChecked }: Step, body: Buffer): void {
-  if (kind === "Query") {
+  if (kind === "Query" || kind === "QueryStrong") {
     if (isChecked || body.length < ITEMS_PER_KEY * ITEM_JSON_BYTES)
       checkPage(parse(body).Items, item / ITEMS_PER_KEY, checkWireItem);
   } else if (kind === "GetItemEventual" || kind === "GetItemStrong") {

@@ -3,18 +3,23 @@ import { SeededRandom } from "../../core/random.js";
 import { ITEM_COUNT, ITEMS_PER_KEY } from "./items.js";
 import { keyChooser, type Distribution } from "./keys.js";
 
-/** With `Counter`, all clients increment one item. `Mixed` is half GetItemEventual and half UpdateItem. */
+/**
+ * With `Counter`, all clients increment one item. `Mixed` is half GetItemEventual and half UpdateItem. `GetItemUncached` is
+ * GetItemEventual with uniform keys, for nodes with a small cache.
+ */
 export const OPERATIONS = [
   "PutItem",
   "GetItemEventual",
   "GetItemStrong",
+  "GetItemUncached",
   "Query",
+  "QueryStrong",
   "UpdateItem",
   "Counter",
   "Mixed",
 ] as const;
 export type OperationName = (typeof OPERATIONS)[number];
-export type RequestKind = Exclude<OperationName, "Mixed">;
+export type RequestKind = Exclude<OperationName, "Mixed" | "GetItemUncached">;
 
 export const PROTOCOLS = ["http", "grpc"] as const;
 export type Protocol = (typeof PROTOCOLS)[number];
@@ -46,12 +51,16 @@ export interface Step {
 export function stepsOf({ operation, items = ITEM_COUNT, keys = "zipfian", seed = 1 }: Workload): () => Step {
   const random = new SeededRandom(seed);
   const [stride, interval] =
-    operation === "Query" ? [ITEMS_PER_KEY, PAGE_CHECK_INTERVAL] : [1, CHECK_INTERVAL];
-  const choose = keyChooser(keys, items / stride, random);
+    operation === "Query" || operation === "QueryStrong"
+      ? [ITEMS_PER_KEY, PAGE_CHECK_INTERVAL]
+      : [1, CHECK_INTERVAL];
+  const isUncached = operation === "GetItemUncached";
+  const choose = keyChooser(isUncached ? "uniform" : keys, items / stride, random);
+  const kind = isUncached ? "GetItemEventual" : operation;
   const eitherKind = () => (random.next() < 0.5 ? "GetItemEventual" : "UpdateItem");
   let count = 0;
   return () => ({
-    kind: operation === "Mixed" ? eitherKind() : operation,
+    kind: kind === "Mixed" ? eitherKind() : kind,
     item: choose() * stride,
     isChecked: count++ % interval === 0,
   });

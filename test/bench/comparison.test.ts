@@ -101,10 +101,18 @@ describe("the documents that the benchmark writes", () => {
       ...summary,
       name: ["Covey", "rival", "endpoint"][i]!,
       warmUp: { seconds: 10, isSettled: i !== 1 },
+      traffic: {
+        messages: 6,
+        frames: 1,
+        peerBytes: 1_000,
+        syncs: 0.5,
+        mutations: 8,
+        heapBytes: NaN,
+        diskBytes,
+      },
     }));
-    const traffic = { frames: 1, peerBytes: 1_000, syncs: 0.5, diskBytes };
     const { loads } = stagesOf({ ...options, parts: [part] })[0]!;
-    const results = loads.map((load) => ({ ...load, rounds: 1, servers, traffic }));
+    const results = loads.map((load) => ({ ...load, rounds: 1, servers }));
     return { ...options, part, machine: describeMachine(), results };
   }
 

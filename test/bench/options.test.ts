@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { loadName, loadsOf, parseOptions, UsageError } from "../../bench/options.js";
+import { loadName, loadsOf, parseOptions, setupsOf, UsageError } from "../../bench/options.js";
 
 describe("the options of the benchmark", () => {
   test("default to all operations over both protocols, on 1 and on 3 nodes", () => {
@@ -59,6 +59,14 @@ describe("the options of the benchmark", () => {
     ],
   ])("yield one workload per listed request rate or connection count: %s", (args, names) => {
     expect(loadsOf(parseOptions(["--protocols", "http", ...args.split(" ")])).map(loadName)).toEqual(names);
+  });
+
+  test("give uncached reads a cluster of their own, with a small cache", () => {
+    const options = parseOptions("--nodes 12 --protocols http --operations GetItemUncached,Query".split(" "));
+    expect(setupsOf(options)).toMatchObject([
+      { nodes: 12, flags: [], loads: [{ operation: "Query" }] },
+      { nodes: 12, flags: ["--cache-size", "512KiB"], loads: [{ operation: "GetItemUncached" }] },
+    ]);
   });
 
   test("are refused if they include an unknown flag", () => {

@@ -13,8 +13,15 @@ const measurement: Measurement = {
   serverCpuMicroseconds: 75,
   clientCpuMicroseconds: 15.5,
   otherCores: 0.3,
-  budget: { lowMicroseconds: 45, highMicroseconds: 50 },
-  traffic: { frames: 0.8, peerBytes: 1_500, syncs: 0.25, diskBytes: 9_000 },
+  traffic: {
+    messages: 6,
+    frames: 0.8,
+    peerBytes: 1_500,
+    syncs: 0.25,
+    mutations: NaN,
+    heapBytes: 2_048,
+    diskBytes: 9_000,
+  },
   errors: 0,
   verifiedItems: 0,
 };
@@ -27,17 +34,10 @@ test("the benchmark report's tables align text to the left and numbers to the ri
   ]);
 });
 
-test("the benchmark report shows the measured CPU time per operation next to the budgeted time, with their ratio", () => {
+test("the benchmark report shows the CPU time and the counts per operation, and a dash for an unknown count", () => {
   const [headings, row] = measurementLines([measurement]).map((line) => line.split(/ {2,}/));
-  expect(headings).toContain("prototype µs/op");
-  expect(row).toEqual(
-    "3|http|GetItemEventual, 64 connections|20000|1.50|4.00|9.25|0|75.0|45-50|1.50|1.50|15.5|0.3|0.80|1500|0.25|9000".split(
-      "|",
-    ),
+  expect(headings).toHaveLength(row!.length);
+  expect(row!.join("|")).toBe(
+    "3|http|GetItemEventual, 64 connections|20000|1.50|4.00|9.25|0|75.0|1.50|15.5|0.3|6.00|0.80|1500|0.25|-|2.0|9000",
   );
-});
-
-test("the benchmark report shows no measured-to-budget ratio for a workload without a CPU budget", () => {
-  const [, row] = measurementLines([{ ...measurement, budget: null }]);
-  expect(row!.split(/ {2,}/).slice(9, 11)).toEqual(["-", "-"]);
 });
