@@ -34,7 +34,8 @@ import type { ClusterMonitor } from "./monitor/cluster-monitor.js";
 import { MONITOR_TOPIC } from "./monitor/peer-poll.js";
 import type { RunningNode } from "./node-process.js";
 import type { PeerTransport } from "./peer/peer-transport.js";
-import { createStoresService, StoreQueryClient } from "./peer/store-query-client.js";
+import { StoreQueryClient } from "./peer/store-query-client.js";
+import { storeQueryMethods } from "./peer/store-query-server.js";
 import type { ClusterServices } from "./runtime/cluster-services.js";
 import { NodeRuntime } from "./runtime/node-runtime.js";
 import { storageProblem } from "./storage-problem.js";
@@ -149,9 +150,10 @@ class CoveyNode implements RunningNode {
       database,
       status,
       transport: network,
-      stores: createStoresService(
+      stores: storeQueryMethods(
         directory.nodeId,
         (asker) => nodeStore.memory?.report(asker),
+        context.clock,
         tls?.certificates,
       ),
       livenessError: () => (this.#disk.hung ? this.#disk.notReadyReason : ""),

@@ -20,7 +20,7 @@ import { coreContention } from "./core-contention.js";
 import { createClusterService } from "./grpc/cluster-service.js";
 import { createDatabaseService } from "./grpc/database-service.js";
 import { GrpcIntake } from "./grpc/grpc-intake.js";
-import { createGrpcServer, type GrpcService } from "./grpc/grpc-server.js";
+import { createGrpcServer, type BareMethods } from "./grpc/grpc-server.js";
 import { CallRunner } from "./grpc/call-runner.js";
 import { PipelineHandler } from "./grpc/pipeline-service.js";
 import { createDynamoDbServer, type DynamoDbServer } from "./http/dynamodb-server.js";
@@ -50,7 +50,7 @@ export interface EndpointsOptions extends ProcessContext {
   readonly status: NodeStatus;
   readonly transport: PeerTransport;
   /** The gRPC service that other nodes call to compare store records. */
-  readonly stores: GrpcService;
+  readonly stores: BareMethods;
   /** Returns the reason to restart the process, or "" if it is healthy. */
   readonly livenessError: () => string;
   readonly drain: Drain;
@@ -195,9 +195,8 @@ export class Endpoints {
       services: [
         createDatabaseService({ runner, pipeline, clock, responses: memory.responses, versionOf }),
         createClusterService(status),
-        stores,
       ],
-      bareMethods: transport.methods,
+      bareMethods: new Map([...transport.methods, ...stores]),
       gate: gate && gateInterceptor({ gate, unauthenticated: intake.unauthenticated, clock, logger }),
       intake,
       clock,

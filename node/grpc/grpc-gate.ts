@@ -19,7 +19,6 @@ import {
   OPERATION_ID_METADATA,
   SIGNING_SERVICE,
 } from "../../proto/services.js";
-import { storesService } from "../../proto/peer-services.js";
 import { errorOfAttempt } from "../attempt.js";
 import { serviceError } from "./status.js";
 import type { Logger } from "../logging.js";
@@ -81,22 +80,7 @@ export interface GrpcGateOptions {
 
 /** Creates the interceptor that runs the gate. It must come first in the server's interceptor list. */
 export function gateInterceptor(options: GrpcGateOptions): ServerInterceptor {
-  return ({ path, responseStream }, call) =>
-    // The cast is safe, because grpc-js uses only the methods of `ServerInterceptingCallInterface`.
-    isPeerCall(path, call)
-      ? (call as ServerInterceptingCall)
-      : new GatedCall(path, call, options).intercept(responseStream);
-}
-
-/**
- * Returns true for a store query from another node, which authenticates with its certificate instead of a signature
- * (C2). The certificate is checked here because the handler would run only after an unauthenticated caller had sent a
- * whole message.
- */
-function isPeerCall(path: string, call: ServerInterceptingCallInterface): boolean {
-  if (path !== storesService.Compare.path) return false;
-  const { encrypted } = connectionOf(streamOf(call).session?.socket ?? {});
-  return encrypted !== true || call.getAuthContext().sslPeerCertificate !== undefined;
+  return ({ path, responseStream }, call) => new GatedCall(path, call, options).intercept(responseStream);
 }
 
 /**

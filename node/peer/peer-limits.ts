@@ -14,6 +14,8 @@ export const TEXT_BYTES_MAX = 4 * TEXT_LENGTH_MAX;
 export const ELEMENTS_MAX = 65_536;
 /** Maximum number of messages in one frame. */
 export const RECORDS_MAX = 65_536;
+/** Maximum size of a store query or its reply, which hold a few ids and numbers. */
+export const STORE_QUERY_BYTES_MAX = 16 * 1024;
 
 export interface PeerLimits {
   /** A frame is closed once it reaches this size. Larger frames cost less per message but delay later messages more. */

@@ -1,5 +1,4 @@
 /** Mutual TLS between nodes. Each end must present a certificate for the node id and store id that it claims (C2). */
-import { Client, credentials, type ChannelOptions } from "@grpc/grpc-js";
 import { X509Certificate } from "node:crypto";
 import { createSecureContext, type PeerCertificate, type SecureContext } from "node:tls";
 import { ANY_NODE_NAME } from "../../access/tls/authority.js";
@@ -15,21 +14,6 @@ interface PeerTlsOptions {
   readonly servername: string;
   readonly rejectUnauthorized: true;
   readonly checkServerIdentity: (host: string, certificate: PeerCertificate) => Error | undefined;
-}
-
-/**
- * Returns a gRPC client that sends nothing until the server has proved that it is the expected node. The host name is
- * not checked. Without `certificates`, the client uses plaintext.
- */
-export function dialPeer(
-  peer: ExpectedNode & { readonly address: string },
-  certificates: NodeCertificates | undefined,
-  options: ChannelOptions,
-): Client {
-  if (certificates === undefined) return new Client(peer.address, credentials.createInsecure(), options);
-  const { secureContext, checkServerIdentity, servername } = peerTlsOptions(peer, certificates);
-  const mutual = credentials.createFromSecureContext(secureContext, { checkServerIdentity });
-  return new Client(peer.address, mutual, { ...options, "grpc.ssl_target_name_override": servername });
 }
 
 /** Returns TLS options that accept only the expected node's certificate, regardless of host name. */
@@ -91,7 +75,7 @@ export class PeerIdentity {
   }
 
   /**
-   * Returns the peer's accepted certificate, which is initially the one from the handshake. gRPC provides that one only
+   * Returns the peer's accepted certificate, which is initially the one from the handshake. The call provides that one only
    * if the handshake verified it.
    */
   #certificate(): X509Certificate | undefined {

@@ -69,7 +69,7 @@ export abstract class FrameCall {
     stream.on("close", () => listener.onLost("the stream was closed"));
   }
 
-  /** Returns the peer's certificate in the same form as grpc-js, but only if the handshake verified it. */
+  /** Returns the peer's certificate, but only if the handshake verified it. */
   getAuthContext(): { readonly sslPeerCertificate: PeerCertificate } | null {
     const socket = this.#stream.session?.socket as TLSSocket | undefined;
     const certificate = socket?.authorized === true ? socket.getPeerCertificate() : undefined;

@@ -2,26 +2,12 @@
  * The client's end of a call. Each call has its own connection, which closes with it, so neither the bulk stream nor a
  * hung connection can block the exchange stream.
  */
-import {
-  connect,
-  type ClientHttp2Session,
-  type ClientHttp2Stream,
-  type IncomingHttpHeaders,
-} from "node:http2";
-import { connect as connectTcp, type Socket, type TcpNetConnectOpts } from "node:net";
+import type { ClientHttp2Stream, IncomingHttpHeaders } from "node:http2";
 import { unescape } from "node:querystring";
-import { connect as connectTls, type ConnectionOptions } from "node:tls";
-import { ANY_NODE_NAME } from "../../../access/tls/authority.js";
+import type { ConnectionOptions } from "node:tls";
 import type { Clock } from "../../../core/clock.js";
-import { CONTENT_TYPE, FrameCall, type CallListener } from "./frame-call.js";
-
-const ADDRESS = /^(?:\[([\w:.%-]+)\]|([\w.-]+)):(\d+)$/;
-const PORT_MAX = 65_535;
-/**
- * Memory limit for an HTTP/2 session. A single frame can exceed Node.js's default of 10 MB, and `PeerLimits` already
- * bounds a session's memory.
- */
-const SESSION_MEGABYTES_MAX = 1_024;
+import { FrameCall, type CallListener } from "./frame-call.js";
+import { PeerConnection } from "./peer-connection.js";
 
 export interface CallTarget {
   /** `host:port` or `[v6]:port`. */
@@ -33,29 +19,15 @@ export interface CallTarget {
 
 export class OpenedCall extends FrameCall {
   readonly isOpener = true;
-  readonly #socket: Socket;
-  readonly #session: ClientHttp2Session;
+  readonly #connection: PeerConnection;
   readonly #stream: ClientHttp2Stream;
 
   /** Never throws. Every failure, including a malformed address, is reported to the listener. */
   constructor({ address, path, tls }: CallTarget, clock: Clock) {
-    const endpoint = endpointOf(address);
-    const socket = tls ? connectTls({ ...endpoint, ...tls, ALPNProtocols: ["h2"] }) : connectTcp(endpoint);
-    const session = connect(`${tls ? "https" : "http"}://${ANY_NODE_NAME}`, {
-      createConnection: () => socket,
-      maxSessionMemory: SESSION_MEGABYTES_MAX,
-      settings: { enablePush: false },
-    });
-    const stream = session.request({
-      ":method": "POST",
-      ":authority": tls ? ANY_NODE_NAME : address,
-      ":path": path,
-      "content-type": CONTENT_TYPE,
-      te: "trailers",
-    });
+    const connection = new PeerConnection(address, tls);
+    const stream = connection.call(path);
     super(stream, clock);
-    this.#socket = socket;
-    this.#session = session;
+    this.#connection = connection;
     this.#stream = stream;
     stream.once("close", () => this.cancel());
   }
@@ -68,23 +40,10 @@ export class OpenedCall extends FrameCall {
       else if (grpc !== "0") listener.onLost(`gRPC status ${String(grpc)}: ${unescape(String(message))}`);
     };
     this.#stream.on("response", checkStatus).on("trailers", checkStatus);
-    this.#session.on("error", (error: Error) => listener.onLost(error.message));
+    this.#connection.session.on("error", (error: Error) => listener.onLost(error.message));
   }
 
   cancel(): void {
-    this.#session.destroy();
-    // Destroy the socket too, because the session would wait for it to flush.
-    this.#socket.destroy();
+    this.#connection.destroy();
   }
-}
-
-/**
- * Converts an address from gossip to connect options. For a malformed address, returns options that make the connection
- * fail asynchronously, as an unknown host would.
- */
-function endpointOf(address: string): TcpNetConnectOpts {
-  const [, v6, host = v6, port] = ADDRESS.exec(address) ?? [];
-  if (host !== undefined && Number(port) <= PORT_MAX) return { host, port: Number(port) };
-  const error = new Error(`"${address}" is not host:port`);
-  return { host: "invalid", port: 0, lookup: (_host, _options, done) => process.nextTick(done, error) };
 }

@@ -92,6 +92,7 @@ export async function startFixture(
     tls?: GrpcServerOptions["tls"];
     /** Services to add to the standard ones. */
     services?: GrpcServerOptions["services"];
+    bareMethods?: GrpcServerOptions["bareMethods"];
   } = {},
 ): Promise<Fixture> {
   const clock = new SystemClock();
@@ -126,6 +127,7 @@ export async function startFixture(
       createClusterService(cluster),
       ...(options.services ?? []),
     ],
+    bareMethods: options.bareMethods,
     gate: options.gate && gateInterceptor({ ...options.gate, unauthenticated: intake.unauthenticated }),
     tls: options.tls,
     intake,

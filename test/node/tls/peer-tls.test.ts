@@ -2,7 +2,7 @@
 import { Client, status } from "@grpc/grpc-js";
 import { once } from "node:events";
 import { connect } from "node:http2";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import type { NodeCertificates } from "../../../access/tls/node-certificates.js";
@@ -10,7 +10,8 @@ import { channelCredentialsOf } from "../../../client/tls.js";
 import { SystemClock } from "../../../core/system.js";
 import { createGrpcServer } from "../../../node/grpc/grpc-server.js";
 import { PEER_PATHS } from "../../../node/peer/peer-service.js";
-import { createStoresService, StoreQueryClient } from "../../../node/peer/store-query-client.js";
+import { StoreQueryClient } from "../../../node/peer/store-query-client.js";
+import { storeQueryMethods } from "../../../node/peer/store-query-server.js";
 import { OperatorCertificate } from "../../../node/tls/operator-certificate.js";
 import { PeerIdentity } from "../../../node/tls/peer-tls.js";
 import { storesService } from "../../../proto/peer-services.js";
@@ -162,9 +163,17 @@ describe("requests that ask a peer for the identity of its data store", () => {
   const clock = new SystemClock();
 
   async function serve(certificates: NodeCertificates): Promise<string> {
-    const services = [createStoresService("b", () => ({ own, yours: undefined }), certificates)];
+    const bareMethods = storeQueryMethods("b", () => ({ own, yours: undefined }), clock, certificates);
     const tls = tlsOf(ours(), { certificates });
-    const server = createGrpcServer({ host: "127.0.0.1", port: 0, services, tls, clock, shutdownGraceMs: 0 });
+    const server = createGrpcServer({
+      host: "127.0.0.1",
+      port: 0,
+      services: [],
+      bareMethods,
+      tls,
+      clock,
+      shutdownGraceMs: 0,
+    });
     onTestFinished(() => server.stop());
     return `127.0.0.1:${(await server.start()).port}`;
   }
@@ -183,6 +192,18 @@ describe("requests that ask a peer for the identity of its data store", () => {
     await expect.poll(ask).toBe("unreachable");
     ofA.replace([NEW]);
     await expect.poll(ask).toMatchObject({ own });
+  });
+
+  it("parse the requester's certificate once for a connection, and still notice when it expires", async () => {
+    let aheadMs = 0;
+    const ofB = certificatesOf("b", ours(), { clock: { wallMs: () => Date.now() + aheadMs } });
+    const checks = vi.spyOn(ofB, "problemWith");
+    const ask = asker(await serve(ofB), certificatesOf("a", ours()));
+    await expect.poll(ask).toMatchObject({ own });
+    await expect.poll(ask).toMatchObject({ own });
+    expect(new Set(checks.mock.calls.map(([certificate]) => certificate)).size).toBe(1);
+    aheadMs = 91 * DAY_MS;
+    await expect.poll(ask).toBe("unreachable");
   });
 
   it.each([
