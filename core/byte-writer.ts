@@ -148,14 +148,14 @@ export class ByteWriter {
   }
 
   /**
-   * Returns a copy of the record and resets the writer. The buffer is reused unless it has grown beyond `keepBytes`.
+   * Returns a view of the record, which is valid until the next write, and resets the writer. The buffer is reused
+   * unless it has grown beyond `keepBytes`.
    */
-  take(keepBytes: number): Buffer {
-    const taken = Buffer.allocUnsafe(this.used);
-    this.buffer.copy(taken, 0, 0, this.used);
+  lend(keepBytes: number): Buffer {
+    const record = this.finish();
     if (this.buffer.length > keepBytes) this.buffer = Buffer.allocUnsafe(keepBytes);
     this.used = 0;
-    return taken;
+    return record;
   }
 
   protected reserve(more: number): void {

@@ -74,7 +74,12 @@ export class FrameWriter {
 
   /** Returns the frame and starts a new one. */
   take(): Buffer {
+    return Buffer.from(this.lend());
+  }
+
+  /** Like `take`, but without a copy: the frame is valid only until something is added to the next one. */
+  lend(): Buffer {
     this.#messages = 0;
-    return this.#out.take(BUFFER_BYTES);
+    return this.#out.lend(BUFFER_BYTES);
   }
 }

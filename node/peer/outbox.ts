@@ -73,11 +73,11 @@ export class Outbox {
 
   /**
    * Removes and returns the oldest closed frame, or else the frame being filled. Returns `undefined` if the queue is
-   * empty.
+   * empty. The caller must copy the frame before it queues anything else.
    */
   take(): Buffer | undefined {
     if (this.#closed.length === 0) {
-      return this.#filling.bytes === 0 ? undefined : this.#filling.take();
+      return this.#filling.bytes === 0 ? undefined : this.#filling.lend();
     }
     const { bytes, messages } = this.#closed.shift()!;
     this.#closedBytes -= bytes.length;

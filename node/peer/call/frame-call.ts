@@ -86,7 +86,7 @@ export abstract class FrameCall {
     session.settings({ initialWindowSize: WINDOW_BYTES });
   }
 
-  /** Writes a frame, or drops it if the call has ended. The listener is notified of the end separately. */
+  /** Writes a copy of a frame, or drops it if the call has ended. The listener is notified of the end separately. */
   write(frame: Buffer): void {
     if (!this.#isEnded && this.#stream.writable) this.#stream.write(withPrefix(frame), this.#onWritten);
   }
