@@ -5,7 +5,7 @@
  *
  * Source: Lamport, "Paxos Made Simple", section 2.2 (proposal numbers).
  */
-import type { ByteReader, ByteWriter } from "./byte-writer.js";
+import { varintBytes, type ByteReader, type ByteWriter } from "./byte-writer.js";
 import type { BootId, NodeId } from "./ids.js";
 
 export interface Ballot {
@@ -32,6 +32,11 @@ export function sameBallot(a: Ballot, b: Ballot): boolean {
 
 export function writeBallot(writer: ByteWriter, ballot: Ballot): ByteWriter {
   return writer.varint(ballot.round).string(ballot.nodeId).varint(ballot.boot);
+}
+
+/** Returns how many bytes `writeBallot` writes if the node id is short ASCII, as the capacity for a writer. */
+export function ballotBytes({ round, nodeId, boot }: Ballot): number {
+  return varintBytes(round) + 1 + nodeId.length + varintBytes(boot);
 }
 
 /** Reads a ballot written by `writeBallot`. Throws MalformedRecordError. */

@@ -8,12 +8,14 @@ import { asBuffer } from "./bytes.js";
 /** Strings up to this length are written in a loop, which is cheaper than calling the native encoder. */
 const SHORT_STRING = 64;
 
+/** Hold a writer rather than extend it. With five classes, V8 stops specializing its methods, which slows every record. */
 export class ByteWriter {
   protected buffer: Buffer;
   protected used = 0;
 
-  constructor(capacity = 256) {
-    this.buffer = Buffer.allocUnsafe(capacity);
+  /** `memory` is the initial capacity in bytes, or a buffer to write into for as long as the record fits. */
+  constructor(memory: number | Buffer = 256) {
+    this.buffer = typeof memory === "number" ? Buffer.allocUnsafe(memory) : memory;
   }
 
   /** Bytes written so far. */
@@ -28,12 +30,9 @@ export class ByteWriter {
   }
 
   varint(value: number): this {
-    this.reserve(8);
+    if (value < 0x80) return this.byte(value);
+    this.reserve(varintBytes(value));
     const buffer = this.buffer;
-    if (value < 0x80) {
-      buffer[this.used++] = value;
-      return this;
-    }
     let at = this.used;
     let rest = value;
     while (rest > 0x7fffffff) {
@@ -89,7 +88,7 @@ export class ByteWriter {
   /** Writes a length-prefixed UTF-8 string. */
   string(text: string): this {
     if (text.length <= SHORT_STRING) {
-      this.reserve(1 + SHORT_STRING);
+      this.reserve(1 + text.length);
       const buffer = this.buffer;
       let at = this.used + 1;
       let unit = 0;
@@ -142,9 +141,9 @@ export class ByteWriter {
     this.used = length;
   }
 
-  /** Returns the record without copying it. The writer must not be used afterwards. */
+  /** Returns the record so far without copying it, so `truncate` and `lend` spoil it. An exact capacity also saves a view. */
   finish(): Buffer {
-    return this.buffer.subarray(0, this.used);
+    return this.used === this.buffer.length ? this.buffer : this.buffer.subarray(0, this.used);
   }
 
   /**
@@ -167,11 +166,10 @@ export class ByteWriter {
   }
 }
 
-function varintBytes(value: number): number {
-  if (value < 0x80) return 1;
-  if (value < 0x4000) return 2;
-  if (value < 0x200000) return 3;
-  return value < 0x10000000 ? 4 : 5;
+export function varintBytes(value: number): number {
+  let bytes = 1;
+  for (let limit = 0x80; value >= limit && bytes < 8; limit *= 0x80) bytes++;
+  return bytes;
 }
 
 /** Thrown when a record is truncated or contains an invalid length. */
@@ -232,6 +230,11 @@ export class ByteReader {
     const value = this.#buffer.readUInt32BE(this.#position);
     this.#position += 4;
     return value;
+  }
+
+  skip(length: number): void {
+    this.#need(length);
+    this.#position += length;
   }
 
   raw(length: number): Buffer {

@@ -15,3 +15,13 @@ export function groupBy<T, Key>(elements: Iterable<T>, keyOf: (element: T) => Ke
 export function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, number) => total + number, 0);
 }
+
+/**
+ * Appends to a list that may not exist yet, and returns the list. Use it on hot paths whose lists mostly get one element,
+ * because V8 makes room for 17 on the first `push` to an empty array.
+ */
+export function appended<T>(list: T[] | undefined, element: T): T[] {
+  if (list === undefined) return [element];
+  list.push(element);
+  return list;
+}

@@ -21,7 +21,9 @@ export class Ticker {
   readonly #options: TickerOptions;
   #stopResting: (() => void) | undefined;
   #stopHurrying: (() => void) | undefined;
+  /** The last tick before which work was started or in progress. */
   #busyMs = 0;
+  #wasBusy = false;
   #isTicking = false;
 
   constructor(options: TickerOptions) {
@@ -29,7 +31,7 @@ export class Ticker {
   }
 
   start(): void {
-    this.#stopResting = this.#options.clock.every(REST_MS, () => this.#tick());
+    this.#stopResting = this.#options.clock.every(REST_MS, this.#tick);
     this.speedUp();
   }
 
@@ -45,13 +47,14 @@ export class Ticker {
    */
   speedUp(): void {
     if (this.#stopResting === undefined || this.#isTicking) return;
-    const { clock, tickMs } = this.#options;
-    this.#busyMs = clock.monotonicMs();
-    this.#stopHurrying ??= clock.every(tickMs, () => this.#tick());
+    this.#wasBusy = true;
+    this.#stopHurrying ??= this.#options.clock.every(this.#options.tickMs, this.#tick);
   }
 
-  #tick(): void {
+  readonly #tick = (): void => {
     const nowMs = this.#options.clock.monotonicMs();
+    if (this.#wasBusy) this.#busyMs = nowMs;
+    this.#wasBusy = false;
     this.#isTicking = true;
     const isBusy = this.#options.tick(nowMs);
     this.#isTicking = false;
@@ -59,5 +62,5 @@ export class Ticker {
     if (nowMs - this.#busyMs < QUIET_MS) return;
     this.#stopHurrying?.();
     this.#stopHurrying = undefined;
-  }
+  };
 }

@@ -90,7 +90,7 @@ export function decodeWriteResult(bytes: Uint8Array): WriteResult {
         oldSize: orUndefined(reader.varint()),
         newSize: orUndefined(reader.varint()),
         collectionBytes: orUndefined(reader.varint()),
-        indexUnits: Array.from({ length: reader.count() }, () => readIndexUnits(reader)),
+        indexUnits: readIndexUnits(reader),
         attributes: nonEmpty(reader.bytes()),
       };
     case Code.conditionFailed:
@@ -127,9 +127,13 @@ export function expectWritten(result: WriteResult): Written {
   }
 }
 
-function readIndexUnits(reader: ByteReader): IndexUnits {
-  const [indexId, units] = [reader.varint(), reader.varint()];
-  return units === 0 ? { indexId, units, vectorBytes: reader.varint() } : { indexId, units };
+function readIndexUnits(reader: ByteReader): IndexUnits[] {
+  const all: IndexUnits[] = [];
+  for (let left = reader.count(); left > 0; left--) {
+    const [indexId, units] = [reader.varint(), reader.varint()];
+    all.push(units === 0 ? { indexId, units, vectorBytes: reader.varint() } : { indexId, units });
+  }
+  return all;
 }
 
 function detailsOf(json: string): { readonly details?: Readonly<Record<string, unknown>> } {

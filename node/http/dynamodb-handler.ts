@@ -399,7 +399,7 @@ export class DynamoDbHandler {
     return this.#execute(exchange, target, { input, bytes: body.length }, contentType ?? DEFAULT_JSON_TYPE);
   }
 
-  async #execute(
+  #execute(
     exchange: Exchange,
     target: Target,
     { input, bytes }: { readonly input: unknown; readonly bytes: number },
@@ -408,7 +408,7 @@ export class DynamoDbHandler {
     const { operationId, retry } = exchange.attempt!;
     const { headers, url } = exchange.post;
     exchange.input = input;
-    const body = await this.#runner.run({
+    const running = this.#runner.run({
       operation: target.operation,
       operationId,
       retry,
@@ -430,7 +430,9 @@ export class DynamoDbHandler {
           key: keyOf(headers),
         }),
     });
-    return this.#maybeCompressed(headers, contentType, target.hasResponseBody ? body : NO_BODY);
+    return running.then((body) =>
+      this.#maybeCompressed(headers, contentType, target.hasResponseBody ? body : NO_BODY),
+    );
   }
 
   #begin({ operation, post, auth }: Exchange): SdkAttempt | Promise<SdkAttempt> {

@@ -5,6 +5,7 @@
  * allocation. Kinds and fields from newer versions are skipped. Byte fields are views into the received frame.
  */
 import type { Ballot } from "../../core/ballot.js";
+import { appended } from "../../core/lists.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import { DELIMITED, fieldKey, FIXED32, VARINT } from "./peer-fields.js";
 import { ELEMENTS_MAX, ID_BYTES_MAX, TEXT_BYTES_MAX } from "./peer-limits.js";
@@ -122,12 +123,12 @@ export class RecordReader implements FieldIo {
 
   list<T>(field: number, schema: Schema<T>): readonly T[] {
     const key = fieldKey(field, DELIMITED);
-    const elements: T[] = [];
+    let elements: T[] | undefined;
     while (this.#from.next(key)) {
-      if (elements.length >= ELEMENTS_MAX) throw new WireError(`more than ${ELEMENTS_MAX} elements`);
-      elements.push(this.#message(schema, key));
+      if (elements?.length === ELEMENTS_MAX) throw new WireError(`more than ${ELEMENTS_MAX} elements`);
+      elements = appended(elements, this.#message(schema, key));
     }
-    return elements;
+    return elements ?? [];
   }
 
   #optionalBallot(field: number): Ballot | undefined {
@@ -135,13 +136,15 @@ export class RecordReader implements FieldIo {
     const key = fieldKey(field, DELIMITED);
     if (!from.next(key)) return undefined;
     const outerEnd = from.enter();
-    const ballot = { round: this.unsigned(1), nodeId: this.id(2), boot: this.unsigned(3) };
+    const round = this.unsigned(1);
+    const nodeId = this.id(2);
+    const boot = this.unsigned(3);
     const number = this.unsigned(4);
     from.finish(outerEnd, key);
-    if (number === 0) return ballot;
+    if (number === 0) return { round, nodeId, boot };
     const owner = this.#owners[number - 1];
     if (owner === undefined) throw new WireError(`a ballot with the unknown owner ${number}`);
-    return { round: ballot.round, nodeId: owner.nodeId, boot: owner.boot };
+    return { round, nodeId: owner.nodeId, boot: owner.boot };
   }
 
   #message<T>(schema: Schema<T>, key: number): T {

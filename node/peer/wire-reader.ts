@@ -17,6 +17,8 @@ const FIXED64 = 1;
 
 export class WireReader {
   readonly #bytes: Uint8Array;
+  /** The memory of `#bytes`. Asking a typed array for it calls into the runtime every time. */
+  readonly #memory: ArrayBufferLike;
   readonly #strings: StringCache;
   #position = 0;
   #end: number;
@@ -25,6 +27,7 @@ export class WireReader {
 
   constructor(bytes: Uint8Array, strings: StringCache) {
     this.#bytes = bytes;
+    this.#memory = bytes.buffer;
     this.#strings = strings;
     this.#end = bytes.length;
   }
@@ -100,8 +103,7 @@ export class WireReader {
   bytes(): Uint8Array {
     const length = this.unsigned();
     const at = this.#advance(length);
-    const bytes = this.#bytes;
-    return new Uint8Array(bytes.buffer, bytes.byteOffset + at, length);
+    return new Uint8Array(this.#memory, this.#bytes.byteOffset + at, length);
   }
 
   string(bytesMax: number): string {

@@ -29,8 +29,9 @@ export type Entry = OpenEntry | WriteEntry;
 const OPEN = 1;
 const WRITE = 2;
 
-/** Offset in a write entry, after kind and timestamp. */
+/** Offsets in a write entry, after kind and timestamp. */
 const PAYLOAD_HASH_AT = 7;
+const OPERATION_ID_AT = 11;
 
 const PUT = 1;
 const DELETE = 2;
@@ -86,18 +87,32 @@ export function decodeEntry(bytes: Uint8Array): Entry {
   const commandHash = reader.uint32();
   const operationId = reader.string();
   const result = reader.bytes();
-  const count = reader.varint();
-  const effects: Effect[] = [];
-  for (let i = 0; i < count; i++) {
+  return { kind: "write", timeMs, operationId, commandHash, result, effects: readEffects(reader) };
+}
+
+/** Like `decodeEntry`, but decodes only the effects. An OPEN has none. */
+export function effectsOf(bytes: Uint8Array): readonly Effect[] {
+  if (bytes[0] === OPEN) return [];
+  if (bytes[0] !== WRITE) throw new MalformedRecordError(`unknown entry kind ${bytes[0]}`);
+  const reader = new ByteReader(bytes);
+  reader.skip(OPERATION_ID_AT);
+  reader.skip(reader.varint());
+  reader.skip(reader.varint());
+  return readEffects(reader);
+}
+
+function readEffects(reader: ByteReader): Effect[] {
+  const effects = new Array<Effect>(reader.count());
+  for (let i = 0; i < effects.length; i++) {
     const effect = reader.byte();
     const key = reader.bytes();
-    if (effect === PUT) effects.push({ key, value: reader.bytes() });
-    else if (effect === PUT_FIRST && effects.length > 0) effects.push({ key, value: effects[0]!.value });
-    else if (effect === DELETE_RANGE) effects.push({ key, end: reader.bytes() });
-    else if (effect === DELETE) effects.push({ key });
+    if (effect === PUT) effects[i] = { key, value: reader.bytes() };
+    else if (effect === PUT_FIRST && i > 0) effects[i] = { key, value: effects[0]!.value };
+    else if (effect === DELETE_RANGE) effects[i] = { key, end: reader.bytes() };
+    else if (effect === DELETE) effects[i] = { key };
     else throw new MalformedRecordError(`unknown effect kind ${effect}`);
   }
-  return { kind: "write", timeMs, operationId, commandHash, result, effects };
+  return effects;
 }
 
 /** Returns the leader's wall-clock time when it wrote the entry, or undefined for an OPEN. */

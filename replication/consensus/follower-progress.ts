@@ -13,6 +13,7 @@
  */
 import type { Ballot } from "../../core/ballot.js";
 import type { LogIndex } from "../../core/ids.js";
+import { appended } from "../../core/lists.js";
 import type { LogTail } from "./log-tail.js";
 import type { LogEntry } from "./messages.js";
 
@@ -24,6 +25,7 @@ export interface Span {
 }
 
 const NO_SPANS: readonly Span[] = [];
+const NO_ENTRIES: readonly LogEntry[] = [];
 
 export class FollowerProgress {
   /** Invariant: the follower's durable log equals ours up to here. */
@@ -130,23 +132,23 @@ export class FollowerProgress {
     if (this.#nextIndex > tail.lastIndex && !tell && !this.#probing) return NO_SPANS;
     if (this.#probing)
       return this.#probeSent ? [] : [this.#probe(tail, bounds.acceptBytesMax, nowMs, commitIndex)];
-    const spans: Span[] = [];
+    let spans: Span[] | undefined;
     while (this.#nextIndex <= tail.lastIndex && this.#unackedBytes < bounds.windowBytesMax) {
       const span = spanAt(tail, this.#nextIndex, bounds.acceptBytesMax);
       if (span === undefined) {
         this.#probeFrom(this.#nextIndex);
-        return [...spans, this.#probe(tail, bounds.acceptBytesMax, nowMs, commitIndex)];
+        return appended(spans, this.#probe(tail, bounds.acceptBytesMax, nowMs, commitIndex));
       }
-      spans.push(span);
+      spans = appended(spans, span);
       this.#sent(span, nowMs);
     }
-    if (spans.length === 0 && tell && commitIndex > this.#commitSent) {
+    if (spans === undefined && tell && commitIndex > this.#commitSent) {
       const previousBallot = tail.ballotAt(this.#nextIndex - 1);
       if (previousBallot !== undefined)
-        spans.push({ previousIndex: this.#nextIndex - 1, previousBallot, entries: [] });
+        spans = [{ previousIndex: this.#nextIndex - 1, previousBallot, entries: NO_ENTRIES }];
     }
-    if (spans.length > 0) this.#commitSent = commitIndex;
-    return spans;
+    if (spans !== undefined) this.#commitSent = commitIndex;
+    return spans ?? NO_SPANS;
   }
 
   /**

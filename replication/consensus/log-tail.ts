@@ -78,15 +78,13 @@ export class LogTail {
    */
   slice(from: LogIndex, bytesMax: number): LogEntry[] {
     if (from <= this.#baseIndex) return [];
-    const slice: LogEntry[] = [];
-    let bytes = 0;
-    for (let i = from - this.#baseIndex - 1; i < this.#entries.length; i++) {
-      const entry = this.#entries[i]!;
-      bytes += entry.bytes.length + ENTRY_OVERHEAD_BYTES;
-      if (slice.length > 0 && bytes > bytesMax) break;
-      slice.push(entry);
+    const start = from - this.#baseIndex - 1;
+    let end = start;
+    for (let bytes = 0; end < this.#entries.length; end++) {
+      bytes += this.#entries[end]!.bytes.length + ENTRY_OVERHEAD_BYTES;
+      if (end > start && bytes > bytesMax) break;
     }
-    return slice;
+    return this.#entries.slice(start, end);
   }
 
   /**

@@ -3,46 +3,48 @@
  * and those whose entries the driver must read from disk.
  */
 import type { NodeId } from "../../core/ids.js";
+import { appended } from "../../core/lists.js";
 import type { ConsensusMessage } from "./messages.js";
 import type { DiskRequest, Outgoing, Output } from "./replica-output.js";
 
 type Messages = Pick<Output, "send" | "sendAfterWrite" | "diskRequests">;
 
-const NOTHING: Messages = { send: [], sendAfterWrite: [], diskRequests: [] };
+const NONE: readonly never[] = [];
 
 export class OutgoingMessages {
-  #immediate: Outgoing[] = [];
-  #afterWrite: Outgoing[] = [];
-  #fromDisk: DiskRequest[] = [];
+  #immediate: Outgoing[] | undefined;
+  #afterWrite: Outgoing[] | undefined;
+  #fromDisk: DiskRequest[] | undefined;
 
   get isEmpty(): boolean {
-    return this.#immediate.length === 0 && this.#afterWrite.length === 0 && this.#fromDisk.length === 0;
+    return this.#immediate === undefined && this.#afterWrite === undefined && this.#fromDisk === undefined;
   }
 
   send(to: NodeId, message: ConsensusMessage): void {
-    this.#immediate.push({ to, message });
+    this.#immediate = appended(this.#immediate, { to, message });
   }
 
   sendAfterWrite(to: NodeId, message: ConsensusMessage): void {
-    this.#afterWrite.push({ to, message });
+    this.#afterWrite = appended(this.#afterWrite, { to, message });
   }
 
   sendFromDisk(request: DiskRequest): void {
-    this.#fromDisk.push(request);
+    this.#fromDisk = appended(this.#fromDisk, request);
   }
 
   /** Drops the messages that were waiting for a write that has been abandoned. */
   dropAfterWrite(): void {
-    this.#afterWrite = [];
+    this.#afterWrite = undefined;
   }
 
-  /** Removes and returns the queued messages. The empty result is shared, so callers must not modify it. */
+  /** Removes and returns the queued messages. */
   take(): Messages {
-    if (this.isEmpty) return NOTHING;
-    const taken = { send: this.#immediate, sendAfterWrite: this.#afterWrite, diskRequests: this.#fromDisk };
-    this.#immediate = [];
-    this.#afterWrite = [];
-    this.#fromDisk = [];
+    const taken = {
+      send: this.#immediate ?? NONE,
+      sendAfterWrite: this.#afterWrite ?? NONE,
+      diskRequests: this.#fromDisk ?? NONE,
+    };
+    this.#immediate = this.#afterWrite = this.#fromDisk = undefined;
     return taken;
   }
 }

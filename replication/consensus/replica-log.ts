@@ -4,6 +4,7 @@
  */
 import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
+import { appended } from "../../core/lists.js";
 import { FailedAssertion } from "./assertion.js";
 import { previousBallotOf } from "./entry.js";
 import type { LogTail } from "./log-tail.js";
@@ -23,8 +24,8 @@ export class ReplicaLog {
   /** The index up to which every replica's log is known to match ours. */
   #matchedEverywhere: LogIndex = 0;
   #truncateFrom: LogIndex | undefined;
-  #append: LogEntry[] = [];
-  #committed: LogEntry[] = [];
+  #append: LogEntry[] | undefined;
+  #committed: LogEntry[] | undefined;
 
   /** Takes the state loaded from disk. `tail` must reach back to `commitIndex`. */
   constructor(partition: PartitionId, tail: LogTail, commitIndex: LogIndex) {
@@ -59,19 +60,19 @@ export class ReplicaLog {
 
   /** Whether there are changes to write. */
   get isChanged(): boolean {
-    return this.#truncateFrom !== undefined || this.#append.length > 0;
+    return this.#truncateFrom !== undefined || this.#append !== undefined;
   }
 
   /** Whether there are entries to apply. */
   get hasCommitted(): boolean {
-    return this.#committed.length > 0;
+    return this.#committed !== undefined;
   }
 
   /** Appends an entry proposed by this replica and returns its index. */
   append(ballot: Ballot, bytes: Uint8Array): LogIndex {
     const entry: LogEntry = { index: this.tail.lastIndex + 1, ballot, bytes };
     this.tail.append(entry);
-    this.#append.push(entry);
+    this.#append = appended(this.#append, entry);
     return entry.index;
   }
 
@@ -109,7 +110,7 @@ export class ReplicaLog {
         continue;
       }
       this.tail.append(entry);
-      this.#append.push(entry);
+      this.#append = appended(this.#append, entry);
     }
   }
 
@@ -123,7 +124,7 @@ export class ReplicaLog {
       );
     }
     this.tail.truncateFrom(from);
-    this.#append = this.#append.filter((entry) => entry.index < from);
+    this.#append = this.#append?.filter((entry) => entry.index < from);
     this.#truncateFrom = Math.min(this.#truncateFrom ?? Infinity, from);
     this.#verifiedIndex = Math.min(this.#verifiedIndex, from - 1);
   }
@@ -181,7 +182,7 @@ export class ReplicaLog {
           this.#partition,
         );
       this.#commitIndex = entry.index;
-      this.#committed.push(entry);
+      this.#committed = appended(this.#committed, entry);
     }
   }
 
@@ -189,25 +190,24 @@ export class ReplicaLog {
    * Removes and returns the pending log changes, together with the given promise. The caller owns the returned entries.
    */
   takeWrite(mark: number, promised: Ballot | undefined): LogWrite {
-    const write = { mark, truncateFrom: this.#truncateFrom, append: this.#append, promised };
+    const write = { mark, truncateFrom: this.#truncateFrom, append: this.#append ?? NONE, promised };
     this.#truncateFrom = undefined;
-    this.#append = [];
+    this.#append = undefined;
     return write;
   }
 
   /** Returns the entries committed since the last call, in order. */
   takeCommitted(): readonly LogEntry[] {
-    if (this.#committed.length === 0) return NONE;
-    const committed = this.#committed;
-    this.#committed = [];
+    const committed = this.#committed ?? NONE;
+    this.#committed = undefined;
     return committed;
   }
 
   /** Discards everything that was waiting to be written or applied. */
   forget(): void {
     this.#truncateFrom = undefined;
-    this.#append = [];
-    this.#committed = [];
+    this.#append = undefined;
+    this.#committed = undefined;
   }
 
   /**

@@ -8,8 +8,15 @@
  * written.
  */
 import { crc32 } from "node:zlib";
-import { BALLOT_NONE, compareBallots, readBallot, writeBallot, type Ballot } from "../../core/ballot.js";
-import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
+import {
+  BALLOT_NONE,
+  ballotBytes,
+  compareBallots,
+  readBallot,
+  writeBallot,
+  type Ballot,
+} from "../../core/ballot.js";
+import { ByteReader, ByteWriter, MalformedRecordError, varintBytes } from "../../core/byte-writer.js";
 import type { Epoch, LogIndex, NodeId, PartitionId } from "../../core/ids.js";
 import { isCorruption } from "../../storage/errors.js";
 import type { LogEntry } from "../messages.js";
@@ -101,7 +108,7 @@ export function isCorrupt(error: unknown): boolean {
 
 /** Encodes an entry. The index seeds the checksum, so an entry stored under the wrong key is detected. */
 export function encodeLogEntry(entry: LogEntry): Buffer {
-  const writer = new ByteWriter(CHECKSUM_BYTES + 48 + entry.bytes.length).uint32(0);
+  const writer = new ByteWriter(CHECKSUM_BYTES + ballotBytes(entry.ballot) + entry.bytes.length).uint32(0);
   return seal(writeBallot(writer, entry.ballot).raw(entry.bytes).finish(), seedOf(entry.index));
 }
 
@@ -144,9 +151,9 @@ export function compareEnds(a: Applied, b: Applied): number {
   return compareBallots(a.ballot, b.ballot) || (a.index === b.index ? 0 : a.index - b.index);
 }
 
-export function encodeApplied(applied: Applied): Buffer {
-  const writer = new ByteWriter(CHECKSUM_BYTES + 56).uint32(0).varint(applied.index);
-  return seal(writeBallot(writer, applied.ballot).finish(), 0);
+export function encodeApplied({ index, ballot }: Applied): Buffer {
+  const writer = new ByteWriter(CHECKSUM_BYTES + varintBytes(index) + ballotBytes(ballot));
+  return seal(writeBallot(writer.uint32(0).varint(index), ballot).finish(), 0);
 }
 
 /** Decodes a stored applied index and ballot. Throws CorruptRecordError. */

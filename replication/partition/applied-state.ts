@@ -12,7 +12,7 @@ import { OversizedError, PAYLOAD_BYTES_MAX } from "../message-limits.js";
 import { ApplyPause } from "../scrub/apply-pause.js";
 import type { LocalRead, ReplicaWork, Settle } from "./request.js";
 import { FailedAssertion } from "../consensus/assertion.js";
-import { decodeEntry } from "../consensus/entry.js";
+import { effectsOf } from "../consensus/entry.js";
 import type { CachedView, Effect, PartitionMachine, PartitionView } from "../machine.js";
 import type { LogEntry } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
@@ -180,9 +180,7 @@ export class AppliedState {
         const problem = `entry ${entry.index} is applied in place of ${next - 1}, at commit index ${commitIndex}`;
         throw new FailedAssertion("R5", problem, this.#options.partition);
       }
-      const decoded = decodeEntry(entry.bytes);
-      if (decoded.kind !== "write") continue;
-      for (const { key, value, end } of decoded.effects) {
+      for (const { key, value, end } of effectsOf(entry.bytes)) {
         if (listsEffects) effects.push({ key, value });
         if (isOutgoing(key) && value !== undefined) outbox.push({ key, value });
         if (isLockKey(key)) locked.push({ key, value });
@@ -258,8 +256,7 @@ export class AppliedState {
 
 /** The first step of a sweep always changes the range, in the same entry that deletes the first rows (L16). */
 function startsSweep({ bytes }: LogEntry, depth: number): boolean {
-  const entry = decodeEntry(bytes);
-  const effect = entry.kind === "write" ? entry.effects.find(({ key }) => isRangeKey(key)) : undefined;
+  const effect = effectsOf(bytes).find(({ key }) => isRangeKey(key));
   const range = effect && decodeRange(effect.value);
   return range?.seals.length === depth && range.sweep !== "due";
 }

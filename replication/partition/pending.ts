@@ -63,7 +63,8 @@ export class Pending<T extends object> {
 
   #closeGaps(): void {
     let kept = 0;
-    for (const [at, value] of this.#values.entries()) {
+    for (let at = 0; at < this.#values.length; at++) {
+      const value = this.#values[at];
       if (value === undefined) continue;
       this.#ids[kept] = this.#ids[at]!;
       this.#values[kept++] = value;

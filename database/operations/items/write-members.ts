@@ -90,7 +90,7 @@ export function writeOperation<Request extends WriteRequest, Checked>(
   };
 }
 
-async function runWrite(
+function runWrite(
   request: WriteRequest,
   { table, address, item, command }: PlacedWrite,
   context: RequestContext,
@@ -98,8 +98,9 @@ async function runWrite(
 ): Promise<Uint8Array> {
   services.traffic.countItem("writes", table, address.token, item);
   const access = services.capacity.admit(writeAccess(table, command, item), context);
-  const written = await writeItem(command, { access, address }, context, services);
-  return itemWriteResponse(request, table, item, written);
+  return writeItem(command, { access, address }, context, services).then((written) =>
+    itemWriteResponse(request, table, item, written),
+  );
 }
 
 /** A put pays for its item on admission. The size of any other write is not known until it has run. */

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { MalformedRecordError } from "../../../core/byte-writer.js";
 import {
   decodeEntry,
+  effectsOf,
   encodeWriteEntry,
   encodeOpenEntry,
   operationOf,
@@ -31,6 +32,7 @@ describe("a log entry", () => {
     fc.assert(
       fc.property(writeEntry, (entry) => {
         expect(decodeEntry(encodeWriteEntry(entry))).toEqual(entry);
+        expect(effectsOf(encodeWriteEntry(entry))).toEqual(entry.effects);
       }),
       { numRuns: 300 },
     );
@@ -38,6 +40,7 @@ describe("a log entry", () => {
 
   it("that marks the start of a leader's ballot decodes with no payload", () => {
     expect(decodeEntry(encodeOpenEntry(BALLOT_NONE))).toEqual({ kind: "open" });
+    expect(effectsOf(encodeOpenEntry(BALLOT_NONE))).toEqual([]);
   });
 
   it("that deletes a key is distinct from one that stores an empty value", () => {
@@ -63,7 +66,8 @@ describe("a log entry", () => {
     fc.assert(
       fc.property(writeEntry, fc.nat(), (entry, cut) => {
         const written = encodeWriteEntry(entry);
-        expect(() => decodeEntry(written.subarray(0, cut % written.length))).toThrow(MalformedRecordError);
+        for (const decode of [decodeEntry, effectsOf])
+          expect(() => decode(written.subarray(0, cut % written.length))).toThrow(MalformedRecordError);
       }),
       { numRuns: 300 },
     );
