@@ -59,9 +59,10 @@ export class IdHash {
 class Bucket {
   /** Number of low bits of `high` that all entries in this bucket share. */
   readonly depth: number;
-  readonly low: Uint32Array;
-  readonly high: Uint32Array;
-  readonly indexes: Float64Array;
+  readonly slots: number;
+  /** Two views of the same memory. A slot has the halves of the hash and then the index, so a lookup reads one cache line. */
+  readonly #words: Uint32Array;
+  readonly #floats: Float64Array;
   /** Slots that are not free. */
   used = 0;
   /**
@@ -72,35 +73,53 @@ class Bucket {
 
   constructor(depth: number, slots: number) {
     this.depth = depth;
-    this.low = new Uint32Array(slots);
-    this.high = new Uint32Array(slots);
-    this.indexes = new Float64Array(slots);
+    this.slots = slots;
+    this.#floats = new Float64Array(2 * slots);
+    this.#words = new Uint32Array(this.#floats.buffer);
+  }
+
+  lowAt(slot: number): number {
+    return this.#words[4 * slot]!;
+  }
+
+  highAt(slot: number): number {
+    return this.#words[4 * slot + 1]!;
+  }
+
+  indexAt(slot: number): LogIndex {
+    return this.#floats[2 * slot + 1]!;
   }
 
   /** Returns the slot that holds the hash, or the free slot where it belongs. */
   slotOf({ low, high }: IdHash): number {
-    const mask = this.indexes.length - 1;
+    const mask = this.slots - 1;
     let slot = low & mask;
-    while (this.indexes[slot] !== FREE && (this.low[slot] !== low || this.high[slot] !== high))
+    while (this.indexAt(slot) !== FREE && (this.lowAt(slot) !== low || this.highAt(slot) !== high))
       slot = (slot + 1) & mask;
     return slot;
   }
 
   put(hash: IdHash, index: LogIndex): void {
     const slot = this.slotOf(hash);
-    if (this.indexes[slot] === FREE) this.used++;
-    this.low[slot] = hash.low;
-    this.high[slot] = hash.high;
-    this.indexes[slot] = index;
+    if (this.indexAt(slot) === FREE) this.used++;
+    this.#words[4 * slot] = hash.low;
+    this.#words[4 * slot + 1] = hash.high;
+    this.#floats[2 * slot + 1] = index;
+  }
+
+  removeFrom(index: LogIndex): void {
+    this.neededTo = -1;
+    for (let slot = 0; slot < this.slots; slot++)
+      if (this.indexAt(slot) >= index) this.#floats[2 * slot + 1] = REMOVED;
   }
 
   get isFull(): boolean {
-    return this.used >= FILL_MAX * this.indexes.length;
+    return this.used >= FILL_MAX * this.slots;
   }
 
   countAbove(floor: LogIndex): number {
     let count = 0;
-    for (const index of this.indexes) if (index > floor) count++;
+    for (let slot = 0; slot < this.slots; slot++) if (this.indexAt(slot) > floor) count++;
     return count;
   }
 }
@@ -119,7 +138,7 @@ export class OperationIndex {
   find(id: string): LogIndex | undefined {
     const hash = this.#hash.of(id);
     const bucket = this.#bucketOf(hash);
-    const index = bucket.indexes[bucket.slotOf(hash)]!;
+    const index = bucket.indexAt(bucket.slotOf(hash));
     return index > this.#floor ? index : undefined;
   }
 
@@ -141,11 +160,7 @@ export class OperationIndex {
 
   /** Forgets the entries at or above `index`. This is rare, so a full scan is fine. */
   removeFrom(index: LogIndex): void {
-    for (const bucket of new Set(this.#directory)) {
-      const { indexes } = bucket;
-      bucket.neededTo = -1;
-      for (let slot = 0; slot < indexes.length; slot++) if (indexes[slot]! >= index) indexes[slot] = REMOVED;
-    }
+    for (const bucket of new Set(this.#directory)) bucket.removeFrom(index);
   }
 
   clear(): void {
@@ -163,18 +178,17 @@ export class OperationIndex {
       if (this.#floor <= bucket.neededTo) continue;
       const remembered = bucket.countAbove(this.#floor);
       const slots = slotsFor(remembered);
-      const { length } = bucket.indexes;
-      if (SHRINK * slots <= length) this.#replace(bucket, [this.#copy(bucket, bucket.depth, slots)]);
+      if (SHRINK * slots <= bucket.slots) this.#replace(bucket, [this.#copy(bucket, bucket.depth, slots)]);
       // Work out the earliest floor at which the bucket could shrink. Raising the floor by one expires at most one
       // entry.
-      else bucket.neededTo = this.#floor + Math.max(0, remembered - length / SHRINK / 2);
+      else bucket.neededTo = this.#floor + Math.max(0, remembered - bucket.slots / SHRINK / 2);
     }
   }
 
   /** Total size of the typed arrays. */
   get bytes(): number {
     let slots = 0;
-    for (const bucket of new Set(this.#directory)) slots += bucket.indexes.length;
+    for (const bucket of new Set(this.#directory)) slots += bucket.slots;
     return 16 * slots;
   }
 
@@ -203,11 +217,11 @@ export class OperationIndex {
     const to = new Bucket(depth, slots);
     const hash = this.#hash;
     const { low, high } = hash;
-    for (let slot = 0; slot < from.indexes.length; slot++) {
-      const index = from.indexes[slot]!;
+    for (let slot = 0; slot < from.slots; slot++) {
+      const index = from.indexAt(slot);
       if (index <= this.#floor) continue;
-      hash.low = from.low[slot]!;
-      hash.high = from.high[slot]!;
+      hash.low = from.lowAt(slot);
+      hash.high = from.highAt(slot);
       if (bit === undefined || ((hash.high >>> from.depth) & 1) === bit) to.put(hash, index);
     }
     hash.low = low;

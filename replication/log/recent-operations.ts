@@ -1,11 +1,12 @@
 /**
- * A ring buffer of a log's newest operations, with their ids, command hashes and short results. It serves quick retries
- * and lets the log be trimmed without reading it. The columns are typed arrays because, with objects, garbage
- * collection made up a sixth of the cost of a write.
+ * A queue of a log's newest operations, with their ids, command hashes and short results. It serves quick retries and lets the
+ * log be trimmed without reading it. Every write adds to it, and only retries and trims search it. So the records lie one after
+ * another in one buffer, where adding touches little memory and the garbage collector has nothing to trace.
+ *
+ *     record = index (6 bytes) | command hash (4) | id | 1 and the result, or 0 if that is long
  */
+import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 import type { LogIndex } from "../../core/ids.js";
-import { BytesColumn } from "./bytes-column.js";
-import { TextColumn } from "./text-column.js";
 
 export interface KnownOperation {
   readonly operationId: string;
@@ -17,124 +18,99 @@ export interface KnownOperation {
 
 /** Longer results, which come from writes that return attributes, are not kept in memory. */
 const RESULT_BYTES_MAX = 32;
-/** The capacity is always a power of two. */
-const CAPACITY_MIN = 16;
-const CAPACITY_MAX = 8_192;
+const COUNT_MAX = 8_192;
+const HASH_BYTES = 4;
 
 export class RecentOperations {
-  #capacity = CAPACITY_MIN;
-  /** Sequence numbers of the oldest record and the next one. A record's slot is its number modulo the capacity. */
-  #first = 0;
-  #next = 0;
-  /** The buffer holds every operation at or above this index. */
+  #records = new ByteWriter(0);
+  /** The offset of the oldest record. */
+  #start = 0;
+  #count = 0;
+  /** The queue holds every operation at or above this index. */
   #completeFrom: LogIndex = 0;
-  // Columns, indexed by slot.
-  #ids = new TextColumn(CAPACITY_MIN);
-  #indexes = new Float64Array(CAPACITY_MIN);
-  #commandHashes = new Uint32Array(CAPACITY_MIN);
-  #results = new BytesColumn(CAPACITY_MIN, RESULT_BYTES_MAX);
 
   /** Appends an operation. Its `index` must be greater than all earlier ones. */
   add({ operationId, index, commandHash, result }: KnownOperation): void {
-    if (this.#next - this.#first === this.#capacity) {
-      if (this.#capacity < CAPACITY_MAX) this.#resize(2 * this.#capacity);
-      else this.#dropOldest();
-    }
-    const place = this.#next++ & (this.#capacity - 1);
-    this.#ids.set(place, operationId);
-    this.#indexes[place] = index;
-    this.#commandHashes[place] = commandHash;
-    this.#results.set(place, result);
+    if (this.#count === COUNT_MAX)
+      this.forgetTo(new ByteReader(this.#records.finish(), this.#start).uint48());
+    this.#count++;
+    const records = this.#records.uint48(index).uint32(commandHash).string(operationId);
+    if (result.length > RESULT_BYTES_MAX) records.byte(0);
+    else records.byte(1).bytes(result);
   }
 
   /**
-   * Returns the operation at `index`, or undefined if it is not in the buffer, has a different id, or has a long
-   * result.
+   * Returns the operation at `index`, or undefined if it is not in the queue, has a different id, or has a long result.
    */
   find(index: LogIndex, operationId: string): KnownOperation | undefined {
-    const place = this.#numberFrom(index) & (this.#capacity - 1);
-    if (this.#indexes[place] !== index || !this.#ids.equals(place, operationId)) return undefined;
-    return this.#at(place);
+    const operation = this.#read(index, index)?.[0];
+    return operation?.operationId === operationId ? operation : undefined;
   }
 
   /**
-   * Returns the operations from `first` to `last` in log order, or undefined if any of them is not in the buffer or has
-   * a long result.
+   * Returns the operations from `first` to `last` in log order, or undefined if any of them is not in the queue or has a
+   * long result.
    */
   between(first: LogIndex, last: LogIndex): KnownOperation[] | undefined {
-    if (first < this.#completeFrom) return undefined;
-    const operations: KnownOperation[] = [];
-    for (let number = this.#numberFrom(first); number < this.#next; number++) {
-      const place = number & (this.#capacity - 1);
-      if (this.#indexes[place]! > last) break;
-      const operation = this.#at(place);
-      if (operation === undefined) return undefined;
-      operations.push(operation);
-    }
-    return operations;
+    return first < this.#completeFrom ? undefined : this.#read(first, last);
   }
 
   /** Drops the operations up to `last`, after the log was trimmed. */
   forgetTo(last: LogIndex): void {
+    const { offset, passed } = this.#seek(last + 1);
     this.#completeFrom = Math.max(this.#completeFrom, last + 1);
-    this.#first = this.#numberFrom(last + 1);
-    if (this.#capacity > CAPACITY_MIN && 8 * (this.#next - this.#first) <= this.#capacity)
-      this.#resize(this.#capacity / 2);
+    this.#start = offset;
+    this.#count -= passed;
+    const { length } = this.#records;
+    if (2 * offset < length) return;
+    // Leave room for as many records as were dropped, since that many will probably come before the next trim.
+    this.#records = new ByteWriter(length).raw(this.#records.finish().subarray(offset));
+    this.#start = 0;
   }
 
   /** Drops the operations from `index` on, after the log was truncated. */
   removeFrom(index: LogIndex): void {
-    this.#next = this.#numberFrom(index);
+    const { offset, passed } = this.#seek(index);
+    this.#records.truncate(offset);
+    this.#count = passed;
   }
 
   clear(): void {
-    this.#first = this.#next;
+    this.forgetTo(Infinity);
     this.#completeFrom = 0;
-    this.#resize(CAPACITY_MIN);
   }
 
-  #at(place: number): KnownOperation | undefined {
-    const result = this.#results.get(place);
-    if (result === undefined) return undefined;
-    const [index, commandHash] = [this.#indexes[place]!, this.#commandHashes[place]!];
-    return { operationId: this.#ids.get(place), index, commandHash, result };
-  }
-
-  /** Returns the sequence number of the first record at or above `index`, or `#next` if there is none. */
-  #numberFrom(index: LogIndex): number {
-    let [low, high] = [this.#first, this.#next];
-    while (low < high) {
-      const middle = Math.floor((low + high) / 2);
-      if (this.#indexes[middle & (this.#capacity - 1)]! < index) low = middle + 1;
-      else high = middle;
+  #read(first: LogIndex, last: LogIndex): KnownOperation[] | undefined {
+    const start = this.#seek(first).offset;
+    const end = this.#seek(last + 1, start).offset;
+    // Copy the records, because the results are views, and `removeFrom` lets the buffer be overwritten.
+    const records = new Uint8Array(this.#records.finish().subarray(start, end));
+    const reader = new ByteReader(records);
+    const operations: KnownOperation[] = [];
+    while (!reader.atEnd) {
+      const index = reader.uint48();
+      const commandHash = reader.uint32();
+      const operationId = reader.string();
+      if (reader.byte() === 0) return undefined;
+      const length = reader.varint();
+      const result = records.subarray(reader.position, reader.position + length);
+      reader.skip(length);
+      operations.push({ operationId, index, commandHash, result });
     }
-    return low;
+    return operations;
   }
 
-  #dropOldest(): void {
-    this.#completeFrom = this.#indexes[this.#first & (this.#capacity - 1)]! + 1;
-    this.#first++;
+  /** Returns the offset of the first record at or above `index`, or of the end, and how many records it has passed. */
+  #seek(index: LogIndex, from = this.#start): { readonly offset: number; readonly passed: number } {
+    const reader = new ByteReader(this.#records.finish(), from);
+    let offset = from;
+    let passed = 0;
+    for (; !reader.atEnd && reader.uint48() < index; passed++) {
+      reader.skip(HASH_BYTES);
+      reader.skip(reader.varint());
+      if (reader.byte() === 1) reader.skip(reader.varint());
+      offset = reader.position;
+    }
+    return { offset, passed };
   }
-
-  /** Copies the records into new columns. `capacity` must be large enough for all of them. */
-  #resize(capacity: number): void {
-    const places: number[] = [];
-    for (let number = this.#first; number < this.#next; number++) places.push(number & (this.#capacity - 1));
-    this.#ids = this.#ids.pick(places, capacity);
-    this.#indexes = pick(this.#indexes, places, new Float64Array(capacity));
-    this.#commandHashes = pick(this.#commandHashes, places, new Uint32Array(capacity));
-    this.#results = this.#results.pick(places, capacity);
-    this.#capacity = capacity;
-    this.#first = 0;
-    this.#next = places.length;
-  }
-}
-
-function pick<Column extends Uint32Array | Float64Array>(
-  from: Column,
-  places: readonly number[],
-  to: Column,
-): Column {
-  for (const [i, place] of places.entries()) to[i] = from[place]!;
-  return to;
 }

@@ -33,6 +33,14 @@ describe("the in-memory cache of recent writes' results", () => {
     expect(recent.find(4, "operation 4")).toBeUndefined();
   });
 
+  it("does not change a result that it has returned when another operation takes its place", () => {
+    const recent = recentOf(2);
+    const found = recent.find(2, "operation 2");
+    recent.removeFrom(2);
+    recent.add({ ...operation(2), result: Buffer.of(9) });
+    expect(found).toEqual(operation(2));
+  });
+
   it("keeps only the newest 8,192, and returns nothing for an index range that starts earlier", () => {
     const recent = recentOf(10_000);
     expect(recent.between(1_808, 1_900)).toBeUndefined();
