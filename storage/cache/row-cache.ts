@@ -89,8 +89,10 @@ export class RowCache {
 
   /** Like `Reader.get`, but returns `MISS` if the row is not cached. */
   get(family: Family, key: Uint8Array): Uint8Array | undefined | typeof MISS {
-    const values = this.getMany(family, [key]);
-    return values === MISS ? MISS : values[0];
+    const entry = this.#rowOf(family, key);
+    if (entry === NO_ENTRY) return MISS;
+    this.#hits++;
+    return this.#valueOf(entry);
   }
 
   /**
@@ -101,8 +103,7 @@ export class RowCache {
     if (!this.#isOn) return MISS;
     const entries: EntryAddress[] = [];
     for (const key of keys) {
-      if (!this.#isWanted(family, key)) return MISS;
-      const entry = this.#current(family, new EntryKey(rowSpace(family), key));
+      const entry = this.#rowOf(family, key);
       if (entry === NO_ENTRY) return MISS;
       entries.push(entry);
     }
@@ -278,6 +279,12 @@ export class RowCache {
     if (entry === NO_ENTRY) return NO_ENTRY;
     this.#arena.use(entry);
     return this.#arena.stampOf(entry) > this.#visible ? NO_ENTRY : entry;
+  }
+
+  #rowOf(family: Family, key: Uint8Array): EntryAddress {
+    return this.#isWanted(family, key)
+      ? this.#current(family, new EntryKey(rowSpace(family), key))
+      : NO_ENTRY;
   }
 
   #listOf(family: Family, collection: EntryKey): KeyList | undefined {

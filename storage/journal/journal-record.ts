@@ -15,7 +15,7 @@
 import { crc32 } from "node:zlib";
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 import type { Mutation } from "../store.js";
-import { hasDamagedSector, payloadBytesIn, payloadOf, sectorBytesFor, spreadOverSectors } from "./sectors.js";
+import { hasDamagedSector, payloadBytesIn, payloadOf, sectorBytesFor, Sectors } from "./sectors.js";
 
 export const BLOCK_BYTES = 4096;
 export const SALT_BYTES = 8;
@@ -37,14 +37,18 @@ export interface FoundRecord extends JournalRecord {
 }
 
 /** Encodes one record at a time, reusing the same buffer. */
-export class JournalRecordWriter extends ByteWriter {
+export class JournalRecordWriter {
+  readonly #memory: Buffer;
+  readonly #out: ByteWriter;
   readonly #salt: Uint8Array;
+  readonly #sectors: Sectors;
 
   /** The size of `memory` must be a whole number of blocks. */
   constructor(salt: Uint8Array, memory: Buffer) {
-    super(0);
-    this.buffer = memory;
+    this.#memory = memory;
+    this.#out = new ByteWriter(memory);
     this.#salt = salt;
+    this.#sectors = new Sectors(memory);
   }
 
   /**
@@ -52,29 +56,31 @@ export class JournalRecordWriter extends ByteWriter {
    * the buffer.
    */
   encode({ first, writes }: JournalRecord): Buffer | undefined {
-    this.truncate(0);
-    this.raw(this.#salt).uint32(0).uint32(0).uint48(first);
+    const out = this.#out;
+    out.truncate(0);
+    out.raw(this.#salt).uint32(0).uint32(0).uint48(first);
     for (const mutations of writes) {
       if (!this.#hasRoomFor(0)) return undefined;
-      this.varint(mutations.length);
+      out.varint(mutations.length);
       for (const { family, key, value, end } of mutations) {
         const second = value ?? end;
         if (!this.#hasRoomFor(key.length + (second?.length ?? 0))) return undefined;
         const kind = value !== undefined ? Kind.put : end === undefined ? Kind.delete : Kind.deleteRange;
-        this.byte(kind).varint(family).bytes(key);
-        if (second !== undefined) this.bytes(second);
+        out.byte(kind).varint(family).bytes(key);
+        if (second !== undefined) out.bytes(second);
       }
     }
-    const { buffer, used } = this;
+    const buffer = this.#memory;
+    const used = out.length;
     buffer.writeUInt32BE(crc32(buffer.subarray(HEAD_BYTES, used)), SALT_BYTES);
     buffer.writeUInt32BE(used - HEAD_BYTES, SALT_BYTES + 4);
     const blocks = buffer.subarray(0, blockBytesFor(used));
-    spreadOverSectors(blocks, used);
+    this.#sectors.spread(used, blocks.length);
     return blocks;
   }
 
   #hasRoomFor(bytes: number): boolean {
-    return this.used + bytes + OVERHEAD_BYTES_MAX <= payloadBytesIn(this.buffer.length);
+    return this.#out.length + bytes + OVERHEAD_BYTES_MAX <= payloadBytesIn(this.#memory.length);
   }
 }
 

@@ -15,7 +15,7 @@ const SECTOR_BYTES = 512;
 const PAYLOAD_BYTES = SECTOR_BYTES - 4;
 
 const BLANK_SECTOR = Buffer.alloc(SECTOR_BYTES);
-addChecksum(BLANK_SECTOR, 0);
+BLANK_SECTOR.writeUInt32BE(checksumAt(BLANK_SECTOR, 0), PAYLOAD_BYTES);
 
 /** Returns a buffer of size `bytes`, filled with valid sectors whose payload is all zeros. */
 export function blankSectors(bytes: number): Buffer {
@@ -32,16 +32,31 @@ export function sectorBytesFor(payloadBytes: number): number {
   return Math.ceil(payloadBytes / PAYLOAD_BYTES) * SECTOR_BYTES;
 }
 
-/** Splits the first `payloadBytes` of `buffer` into sectors, in place, and fills the rest with blank sectors. */
-export function spreadOverSectors(buffer: Buffer, payloadBytes: number): void {
-  const end = sectorBytesFor(payloadBytes);
-  buffer.fill(0, payloadBytes, payloadBytesIn(end));
-  for (let at = end - SECTOR_BYTES; at >= 0; at -= SECTOR_BYTES) {
-    const from = payloadBytesIn(at);
-    buffer.copyWithin(at, from, from + PAYLOAD_BYTES);
-    addChecksum(buffer, at);
+/** Memory in which records are split into sectors again and again. */
+export class Sectors {
+  readonly #memory: Buffer;
+  /** A view of each sector's payload that has been used so far. Making one costs nearly as much as its checksum. */
+  readonly #payloads: Buffer[] = [];
+
+  constructor(memory: Buffer) {
+    this.#memory = memory;
   }
-  buffer.fill(BLANK_SECTOR, end);
+
+  /** Splits the first `payloadBytes` into sectors, in place, and fills the rest of the first `bytes` with blank sectors. */
+  spread(payloadBytes: number, bytes: number): void {
+    const memory = this.#memory;
+    const payloads = this.#payloads;
+    const end = sectorBytesFor(payloadBytes);
+    for (let at = payloads.length * SECTOR_BYTES; at < end; at += SECTOR_BYTES)
+      payloads.push(memory.subarray(at, at + PAYLOAD_BYTES));
+    memory.fill(0, payloadBytes, payloadBytesIn(end));
+    for (let at = end - SECTOR_BYTES; at >= 0; at -= SECTOR_BYTES) {
+      const from = payloadBytesIn(at);
+      memory.copyWithin(at, from, from + PAYLOAD_BYTES);
+      memory.writeUInt32BE(crc32(payloads[at / SECTOR_BYTES]!), at + PAYLOAD_BYTES);
+    }
+    memory.fill(BLANK_SECTOR, end, bytes);
+  }
 }
 
 /** Returns a copy of the concatenated payloads, without verifying their checksums. */
@@ -56,10 +71,6 @@ export function hasDamagedSector(sectors: Buffer): boolean {
   for (let at = 0; at < sectors.length; at += SECTOR_BYTES)
     if (sectors.readUInt32BE(at + PAYLOAD_BYTES) !== checksumAt(sectors, at)) return true;
   return false;
-}
-
-function addChecksum(sectors: Buffer, at: number): void {
-  sectors.writeUInt32BE(checksumAt(sectors, at), at + PAYLOAD_BYTES);
 }
 
 function checksumAt(sectors: Buffer, at: number): number {

@@ -12,8 +12,17 @@ export class WriteBatch {
   readonly #positions = new Map<number, number>();
   readonly #rangeDeletions: Mutation[] = [];
 
+  /**
+   * Returns the mutations family by family, each family's in write order. The database then finds the same part of its
+   * memory in the CPU's cache for several mutations in a row.
+   */
   get mutations(): Mutation[] {
-    return this.#mutations.filter((mutation) => mutation !== undefined);
+    const byFamily: Mutation[][] = [];
+    for (const mutation of this.#mutations)
+      if (mutation !== undefined) (byFamily[mutation.family] ??= []).push(mutation);
+    const all: Mutation[] = [];
+    byFamily.forEach((mutations) => mutations.forEach((mutation) => all.push(mutation)));
+    return all;
   }
 
   add(mutation: Mutation): void {
@@ -55,7 +64,7 @@ export class WriteBatch {
 }
 
 function hasKey(mutation: Mutation, family: Family, key: Uint8Array): boolean {
-  return mutation.family === family && compareBytes(mutation.key, key) === 0;
+  return mutation.family === family && (mutation.key === key || compareBytes(mutation.key, key) === 0);
 }
 
 function isWithin(key: Uint8Array, gte: Uint8Array, lt: Uint8Array): boolean {
