@@ -15,7 +15,7 @@ export interface ReplicationSettings {
    */
   readonly gatherMsMax: number;
   /**
-   * How long a commit notice may wait to share a frame with another message. A longer wait saves frames, but eventual
+   * How long a commit notice may wait to be replaced or to share a frame. A longer wait saves messages, but eventual
    * reads at followers must ask the leader in the meantime (R37).
    */
   readonly tellCommitMs: number;
