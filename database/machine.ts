@@ -15,8 +15,10 @@ import type {
   WriteCommand,
   WriteContext,
 } from "../replication/machine.js";
+import { CLUSTER_VERSION_0_3 } from "../core/version.js";
 import { encodeCandidates } from "./commands/candidates-request.js";
 import { encodeClockState, encodeOpenedPage } from "./commands/change-commands.js";
+import type { CompactPutCommand } from "./commands/compact-put-command.js";
 import {
   decodeReadRequest,
   type DeliveryRequest,
@@ -72,6 +74,7 @@ import { ownRows, readOtherHalf } from "./replica/own-rows.js";
 import { SplitWrites, sweepHalfWrite, type SplitWritesOptions } from "./replica/split-write.js";
 import type { ParticipantInputs } from "./replica/transaction-participant.js";
 import { participantWrite } from "./replica/transaction-steps.js";
+import { expandedPut, shortenedCommand } from "./sealing/compact-put.js";
 import { resealWrite } from "./sealing/reseal-write.js";
 import type { TableLookup } from "./tables/table-catalog.js";
 import { readCandidates, type CandidateServices } from "./vectors/candidates-read.js";
@@ -115,6 +118,8 @@ export interface MachineDependencies {
   readonly time?: () => TimeBounds;
   /** See `ExpirerOptions`. */
   readonly expiryLeadMs?: () => number;
+  /** If absent, commands are forwarded as they are. */
+  readonly clusterVersion?: () => number;
   /** Used to build ARNs. */
   readonly config?: Partial<DatabaseConfig>;
 }
@@ -131,6 +136,7 @@ class DatabaseMachine implements PartitionMachine {
   readonly #splits: SplitWrites;
   readonly #expiryLeadMs: () => number;
   readonly #time: () => TimeBounds;
+  readonly #clusterVersion: () => number;
 
   constructor({
     tables,
@@ -143,10 +149,12 @@ class DatabaseMachine implements PartitionMachine {
     finishBytesMax,
     expiryLeadMs,
     time,
+    clusterVersion = () => 0,
     config,
   }: MachineDependencies) {
     this.#time = time ?? (() => AS_READ);
     this.#expiryLeadMs = expiryLeadMs ?? (() => 0);
+    this.#clusterVersion = clusterVersion;
     this.#tables = tables;
     this.#search = { tables, vectors, clock };
     this.#outboxes = outboxes;
@@ -164,6 +172,10 @@ class DatabaseMachine implements PartitionMachine {
     };
   }
 
+  shortenWrite(bytes: Uint8Array): Uint8Array {
+    return this.#clusterVersion() < CLUSTER_VERSION_0_3 ? bytes : shortenedCommand(bytes, this.#tables);
+  }
+
   decodeWrite(bytes: Uint8Array): WriteCommand {
     const command = decodeCommand(bytes);
     if (command.kind === "split") return this.#at("latest", this.#splits.step(command));
@@ -174,6 +186,7 @@ class DatabaseMachine implements PartitionMachine {
     return {
       keys: write.keys,
       evaluate: (context) => this.#splits.check(write.evaluate(context), context, mayWait),
+      hash: command.kind === "compactPut" ? command.hash : undefined,
     };
   }
 
@@ -211,6 +224,8 @@ class DatabaseMachine implements PartitionMachine {
         return this.#at("latest", participantWrite(command, this.#services));
       case "expire":
         return this.#expireWrite(command);
+      case "compactPut":
+        return this.#compactPutWrite(command);
       default:
         return this.#itemWrite(command);
     }
@@ -293,13 +308,23 @@ class DatabaseMachine implements PartitionMachine {
     };
   }
 
+  #compactPutWrite(command: CompactPutCommand): WriteCommand {
+    const id = tableIdOfItemKey(command.put.key);
+    const table = this.#tables.byId(id);
+    if (table === undefined || table.deletedAtMs !== undefined) return this.#writeWithoutTable(id);
+    const put = expandedPut(command, table);
+    return put === undefined ? always({ kind: "tooEarly" }) : this.#itemWrite(put);
+  }
+
+  #writeWithoutTable(id: number): WriteCommand {
+    if (!this.#tables.hasIssued(id)) return always({ kind: "tooEarly" });
+    return { keys: [statisticsKey(id)], evaluate: ({ values }) => tableNotFound(values[0]) };
+  }
+
   #itemWrite(command: ItemWriteCommand | ExpireCommand): WriteCommand {
     const id = tableIdOfItemKey(command.key);
     const table = this.#tables.byId(id);
-    if (table === undefined || table.deletedAtMs !== undefined) {
-      if (!this.#tables.hasIssued(id)) return always({ kind: "tooEarly" });
-      return { keys: [statisticsKey(id)], evaluate: ({ values }) => tableNotFound(values[0]) };
-    }
+    if (table === undefined || table.deletedAtMs !== undefined) return this.#writeWithoutTable(id);
     const write: WriteCommand = {
       keys: keysOfItemWrite(command.key, table),
       evaluate: (context) =>

@@ -177,7 +177,13 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
     this.#quorumReads = new QuorumReads({ context: this.#context, configurationOf, replicaOf });
     this.#arrivals = new Arrivals(clock);
     const arrivals = this.#arrivals;
-    this.#forwarding = new Forwarding({ ...this.#context, arrivals, replicaOf });
+    this.#forwarding = new Forwarding({
+      ...this.#context,
+      arrivals,
+      replicaOf,
+      shortenWrite: (partition, command) =>
+        partition === SYSTEM_PARTITION ? command : (options.machine.shortenWrite?.(command) ?? command),
+    });
     this.#clientRequests = new ClientRequests({
       ...this.#context,
       map: () => this.#current.map,

@@ -25,6 +25,7 @@ export const WriteCode = uniqueCodes({
   advance: 19,
   collect: 20,
   bulkPut: 21,
+  compactPut: 22,
 });
 export type WriteCode = (typeof WriteCode)[keyof typeof WriteCode];
 

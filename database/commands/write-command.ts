@@ -2,6 +2,7 @@
  * The write commands that are sent to a partition's leader. Each begins with its code (codes.ts).
  *
  *     put, update, delete  see item-command.ts
+ *     compactPut           see compact-put-command.ts
  *     sweep                keys: deletes these rows unconditionally
  *     close                table ids: permanently rejects further writes to these dropped tables
  *     expire               see expire-command.ts
@@ -29,6 +30,7 @@ import {
 } from "./derived-commands.js";
 import { encodeMark, readMark, type MarkCommand } from "./change-commands.js";
 import { WriteCode } from "./codes.js";
+import { encodeCompactPut, readCompactPut, type CompactPutCommand } from "./compact-put-command.js";
 import { encodeExpire, readExpire, type ExpireCommand } from "./expire-command.js";
 import { encodeGlobalCommand, readGlobalCommand, type GlobalCommand } from "./global-commands.js";
 import { encodeReseal, readReseal, type ResealCommand } from "./reseal-command.js";
@@ -66,6 +68,7 @@ export interface CloseCommand {
 
 export type DatabaseCommand =
   | ItemWriteCommand
+  | CompactPutCommand
   | SweepCommand
   | CloseCommand
   | ExpireCommand
@@ -92,6 +95,8 @@ export function encodeCommand(command: DatabaseCommand): Uint8Array {
     case "update":
     case "delete":
       return encodeItemCommand(command);
+    case "compactPut":
+      return encodeCompactPut(command);
     case "sweep": {
       const writer = new ByteWriter(1024).byte(WriteCode.sweep).varint(command.keys.length);
       for (const key of command.keys) writer.bytes(key);
@@ -141,6 +146,8 @@ export function decodeCommand(bytes: Uint8Array): DatabaseCommand {
     case WriteCode.update:
     case WriteCode.delete:
       return decodeItemCommand(bytes);
+    case WriteCode.compactPut:
+      return readCompactPut(reader);
     case WriteCode.sweep: {
       const keys = Array.from({ length: reader.count() }, () => reader.bytes());
       return { kind: "sweep", keys };

@@ -9,7 +9,7 @@
 import type { TableKeyring } from "../../access/sealing/table-keyring.js";
 import { MalformedRecordError } from "../../core/byte-writer.js";
 import { CoveyError } from "../../core/errors.js";
-import { compactItem, expandItem } from "../../core/items/compact-item.js";
+import { compactItem, expandItem, type CompactForm } from "../../core/items/compact-item.js";
 import type { NameDictionary } from "../../core/items/name-dictionary.js";
 import { reached } from "../../core/reached.js";
 import { RecordKind } from "../../core/record-kind.js";
@@ -38,13 +38,17 @@ let lastCompacted: { stored: Uint8Array; dictionary: NameDictionary; compact: Ui
 
 export function sealItem({ keyring }: TableDefinition, rowKey: Uint8Array, stored: Uint8Array): Uint8Array {
   if (keyring === undefined) return stored;
-  const json = jsonOfStored(stored);
   const dictionary = keyring.dictionaryOf(keyring.currentId);
-  const content = dictionary === undefined ? json : shortestFormOf(stored, dictionary);
-  const header = headerOf(sizeOfStored(stored), json.length - content.length);
+  const content = dictionary === undefined ? jsonOfStored(stored) : shortestFormOf(stored, dictionary);
+  const header = headerOf(sizeOfStored(stored), stored.length - SIZE_BYTES - content.length);
   const sealed = keyring.seal(content, associatedData(rowKey, header), SIZE_BYTES);
   sealed.writeUInt32BE(header);
   return sealed;
+}
+
+/** Supplies the compact form of an item that is about to be sealed. */
+export function offerCompactForm(stored: Uint8Array, { dictionary, bytes }: CompactForm): void {
+  if (bytes.length < stored.length - SIZE_BYTES) lastCompacted = { stored, dictionary, compact: bytes };
 }
 
 function shortestFormOf(stored: Uint8Array, dictionary: NameDictionary): Uint8Array {

@@ -481,6 +481,7 @@ export class ClusterServices {
         },
         replicaOf: (partition) => this.replication.localPartition(partition),
         expiryLeadMs: () => this.expiryLeadMs,
+        clusterVersion: () => this.topology.topology.clusterVersion,
         config: topology.arnScope,
       }),
       systemMachine: new SystemMachine(),

@@ -60,6 +60,10 @@ interface Admitted {
   readonly stamp: LogIndex;
 }
 
+function hashOf({ write, command }: Admitted): number {
+  return command.hash ?? crc32(write.request.command);
+}
+
 /** The writes that stay in the queue during one pass over it. */
 class Passed {
   readonly #principals = new Set<string>();
@@ -320,7 +324,8 @@ export class WritePipeline {
     let stamp = this.#visibleIndex;
     const loaded = new Array<Uint8Array | undefined>(mapKeys.length).fill(undefined);
     const missing: number[] = [];
-    for (const [position, mapKey] of mapKeys.entries()) {
+    for (let position = 0; position < mapKeys.length; position++) {
+      const mapKey = mapKeys[position]!;
       const pending = this.#overlay.get(mapKey);
       if (pending !== undefined) {
         stamp = Math.min(stamp, pending.index - 1);
@@ -358,7 +363,7 @@ export class WritePipeline {
     const { operationId, retry, beganMs, deadlineMs } = write.request;
     if (operationId !== "") {
       const before = operations.find(operationId);
-      if (before !== undefined) return this.#replayResult(write, before);
+      if (before !== undefined) return this.#replayResult(write, hashOf(admitted), before);
       if (operations.mayHaveForgotten(beganMs)) return this.#settle(write, this.#unknownOutcome(FORGOTTEN));
     }
     // Skip a request that has timed out, because no one is waiting for the result.
@@ -406,7 +411,7 @@ export class WritePipeline {
       return this.#settle(write, { kind: "elsewhere", hint: undefined });
     }
     const effects = evaluation.kind === "write" ? evaluation.effects : [];
-    const commandHash = operationId === "" ? 0 : crc32(write.request.command);
+    const commandHash = operationId === "" ? 0 : hashOf(admitted);
     const entry = encodeWriteEntry({
       kind: "write",
       timeMs: wallMs,
@@ -440,9 +445,9 @@ export class WritePipeline {
   }
 
   /** Handles a retry of an operation that is already in the log (R11). */
-  #replayResult(write: PendingRequest, { index, known }: FoundOperation): boolean {
+  #replayResult(write: PendingRequest, hash: number, { index, known }: FoundOperation): boolean {
     if (known !== undefined) {
-      this.#replyFrom(write, known);
+      this.#replyFrom(write, hash, known);
       return true;
     }
     const { loadOperation, fail } = this.#options;
@@ -452,13 +457,13 @@ export class WritePipeline {
       if (generation !== this.#generation) write.settle({ kind: "unknown", why: LOST });
       else if (found === undefined)
         write.settle({ kind: "unknown", why: "the result of its first attempt cannot be read" });
-      else this.#replyFrom(write, found);
+      else this.#replyFrom(write, hash, found);
     }, fail);
     return true;
   }
 
-  #replyFrom(write: PendingRequest, { index, commandHash, result }: KnownOperation): void {
-    if (commandHash !== crc32(write.request.command)) {
+  #replyFrom(write: PendingRequest, hash: number, { index, commandHash, result }: KnownOperation): void {
+    if (commandHash !== hash) {
       const error = new CoveyError(
         "IdempotentParameterMismatchException",
         "the operation id was already used for a different request",

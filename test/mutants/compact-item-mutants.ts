@@ -1,4 +1,4 @@
-/** Mutants of compact items and their dictionaries (E10 to E12). */
+/** Mutants of compact items and their dictionaries (E10 to E13). */
 import { caughtBy, patch, type Mutant } from "./mutant.js";
 
 const mutant = caughtBy("formats");

@@ -151,7 +151,7 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
   mutant(
     "R11",
     "another command with the same operation id gets the first result",
-    patch(PIPELINE, "if (commandHash !== crc32(write.request.command)) {", "if (commandHash < 0) {"),
+    patch(PIPELINE, "if (commandHash !== hash) {", "if (commandHash < 0) {"),
   ),
   mutant(
     "R9",

@@ -1,12 +1,18 @@
-/** Tests how a table gets its dictionary, and that compact rows behave like JSON (E10 to E12). */
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+/** Tests how a table gets its dictionary, and that compact rows behave like JSON (E10 to E13). */
+import { crc32 } from "node:zlib";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
+import { MalformedRecordError } from "../../../core/byte-writer.js";
+import type { CompactPutCommand } from "../../../database/commands/compact-put-command.js";
+import { decodeCommand, encodeCommand } from "../../../database/commands/write-command.js";
+import { createMachine } from "../../../database/machine.js";
 import { itemKey } from "../../../database/records/record-key.js";
 import { headerOf, savedBytesOf, storedItem } from "../../../database/records/stored-item.js";
 import { readItemPage } from "../../../database/replica/archive-read.js";
 import { bytesOfEffects } from "../../../database/replica/entry-size.js";
 import { openItem } from "../../../database/sealing/sealed-item.js";
 import { addressOfKey } from "../../../database/tables/table-key.js";
+import { WHOLE_RANGE } from "../../support/local-partitions.js";
 import { runFor, runThrough } from "../../support/run-clock.js";
 import { SingleNode } from "../../support/single-node.js";
 import { tableRequest } from "../../support/tables.js";
@@ -185,4 +191,72 @@ it("the size of a log entry counts a compact item by its expanded size", async (
   expect(bytesOfEffects([{ key: rowKey(1), value: await row(1) }])).toBeGreaterThan(
     JSON.stringify(item).length,
   );
+});
+
+describe("a put that is forwarded (E13)", () => {
+  const machine = () => {
+    const { tables, vectors, clock } = node;
+    return createMachine({ tables, vectors, clock, clusterVersion: () => clusterVersion });
+  };
+  const shorten = (command: Uint8Array) => machine().shortenWrite!(command);
+  const decodeShort = (command: Uint8Array) => decodeCommand(shorten(command)) as CompactPutCommand;
+
+  /** Puts the item, with its command in the form that `convert` returns. Resolves to the original command. */
+  async function commandOf(item: object, convert = (bytes: Uint8Array) => bytes): Promise<Uint8Array> {
+    const write = node.partitions.write.bind(node.partitions);
+    const spy = vi.spyOn(node.partitions, "write");
+    spy.mockImplementationOnce((partition, bytes, options) => write(partition, convert(bytes), options));
+    await put(item);
+    const [, command] = spy.mock.calls[0]!;
+    spy.mockRestore();
+    return command;
+  }
+
+  beforeEach(async () => {
+    clusterVersion = 3;
+    await fill();
+  });
+
+  it("is shorter, has the checksum of the original, and stores the same item", async () => {
+    await put(itemOf(998));
+    const command = await commandOf(itemOf(999), shorten);
+    expect(shorten(command).length).toBeLessThan(command.length - LONG_NAME.length);
+    expect(shorten(shorten(command))).toEqual(shorten(command));
+    expect(machine().decodeWrite(shorten(command)).hash).toBe(crc32(command));
+    expect(await get(999)).toEqual(itemOf(999));
+    expect((await row(999)).length).toBe((await row(998)).length);
+  });
+
+  it("stores the same item if the table has got another key meanwhile", async () => {
+    const short = shorten(await commandOf(itemOf(999)));
+    await put(keyOf(999));
+    await node.database.jobs.keyRotation.rotate(TableName);
+    await commandOf(keyOf(999), () => short);
+    expect(await get(999)).toEqual(itemOf(999));
+  });
+
+  it("stays as it is if it is large, and before cluster version 3", async () => {
+    const large = await commandOf({ ...itemOf(998), text: { S: "x".repeat(8_192) } });
+    const small = await commandOf(itemOf(999));
+    expect(shorten(large)).toBe(large);
+    clusterVersion = 2;
+    expect(shorten(small)).toBe(small);
+  });
+
+  it("waits at a leader that lacks its key", async () => {
+    const short = decodeShort(await commandOf(itemOf(999)));
+    const write = machine().decodeWrite(encodeCommand({ ...short, keyId: short.keyId + 1 }));
+    const position = { recoveryEpoch: 0, index: 999 };
+    const context = { values: [], position, range: WHOLE_RANGE, agreedMs: () => 1, lockOf: () => undefined };
+    expect(write.evaluate(context)).toEqual({ kind: "tooEarly" });
+  });
+
+  it("is malformed unless it has the length that it states, within the limit", async () => {
+    const short = decodeShort(await commandOf(itemOf(999)));
+    for (const jsonBytes of [short.jsonBytes - 1, short.jsonBytes + 1])
+      expect(() => machine().decodeWrite(encodeCommand({ ...short, jsonBytes }))).toThrow(
+        MalformedRecordError,
+      );
+    expect(() => decodeCommand(encodeCommand({ ...short, jsonBytes: 8_193 }))).toThrow(MalformedRecordError);
+  });
 });

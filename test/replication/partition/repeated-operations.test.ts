@@ -33,6 +33,22 @@ describe("a write that is sent again with the same idempotency id (R11)", () => 
     ]);
   });
 
+  it("gets the original result if only one of the attempts came in a shortened form", async () => {
+    const original = { kind: "add", key: "x", value: 1 } as const;
+    const short = { ...original, value: 2 };
+    const decodeWrite = leader.machine.decodeWrite.bind(leader.machine);
+    leader.machine.decodeWrite = (bytes) =>
+      Buffer.compare(bytes, encodeCommand(short)) === 0
+        ? { ...decodeWrite(encodeCommand(original)), hash: crc32(encodeCommand(original)) }
+        : decodeWrite(bytes);
+    for (const [operationId, attempts] of Object.entries({ a: [short, original], b: [original, short] })) {
+      const [first, second] = attempts.map((command) => leader.submit(command, { operationId }));
+      await leader.finish();
+      expect(first).toMatchObject([{ kind: "done" }]);
+      expect(second).toEqual(first);
+    }
+  });
+
   it("gets a large original result from the log, or an unknown outcome if that result is gone", async () => {
     const commandHash = crc32(encodeCommand({ kind: "add", key: "x", value: 1 }));
     const large = new Uint8Array(200).fill(0x20);
