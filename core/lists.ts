@@ -25,3 +25,6 @@ export function appended<T>(list: T[] | undefined, element: T): T[] {
   list.push(element);
   return list;
 }
+
+/** An empty list that hot paths share. */
+export const NONE: readonly never[] = [];

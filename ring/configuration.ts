@@ -86,7 +86,12 @@ export function majorityOf(count: number): number {
 
 /** Whether the nodes that satisfy `holds` include a majority of every voter set. */
 export function isQuorum(configuration: Configuration, holds: (nodeId: NodeId) => boolean): boolean {
-  return configuration.voters.every((voters) => voters.filter(holds).length >= majorityOf(voters.length));
+  for (const voters of configuration.voters) {
+    let missing = majorityOf(voters.length);
+    for (const nodeId of voters) if (holds(nodeId)) missing--;
+    if (missing > 0) return false;
+  }
+  return true;
 }
 
 const VOTERS = new WeakMap<Configuration, readonly NodeId[]>();

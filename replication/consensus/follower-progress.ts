@@ -13,7 +13,7 @@
  */
 import type { Ballot } from "../../core/ballot.js";
 import type { LogIndex } from "../../core/ids.js";
-import { appended } from "../../core/lists.js";
+import { appended, NONE } from "../../core/lists.js";
 import type { LogTail } from "./log-tail.js";
 import type { LogEntry } from "./messages.js";
 
@@ -23,9 +23,6 @@ export interface Span {
   readonly previousBallot: Ballot;
   readonly entries: readonly LogEntry[];
 }
-
-const NO_SPANS: readonly Span[] = [];
-const NO_ENTRIES: readonly LogEntry[] = [];
 
 export class FollowerProgress {
   /** Invariant: the follower's durable log equals ours up to here. */
@@ -129,7 +126,7 @@ export class FollowerProgress {
     nowMs: number,
     { commitIndex, tell }: { readonly commitIndex: LogIndex; readonly tell: boolean },
   ): readonly Span[] {
-    if (this.#nextIndex > tail.lastIndex && !tell && !this.#probing) return NO_SPANS;
+    if (this.#nextIndex > tail.lastIndex && !tell && !this.#probing) return NONE;
     if (this.#probing)
       return this.#probeSent ? [] : [this.#probe(tail, bounds.acceptBytesMax, nowMs, commitIndex)];
     let spans: Span[] | undefined;
@@ -145,10 +142,10 @@ export class FollowerProgress {
     if (spans === undefined && tell && commitIndex > this.#commitSent) {
       const previousBallot = tail.ballotAt(this.#nextIndex - 1);
       if (previousBallot !== undefined)
-        spans = [{ previousIndex: this.#nextIndex - 1, previousBallot, entries: NO_ENTRIES }];
+        spans = [{ previousIndex: this.#nextIndex - 1, previousBallot, entries: NONE }];
     }
     if (spans !== undefined) this.#commitSent = commitIndex;
-    return spans ?? NO_SPANS;
+    return spans ?? NONE;
   }
 
   /**

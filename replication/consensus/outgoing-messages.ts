@@ -3,13 +3,11 @@
  * and those whose entries the driver must read from disk.
  */
 import type { NodeId } from "../../core/ids.js";
-import { appended } from "../../core/lists.js";
+import { appended, NONE } from "../../core/lists.js";
 import type { ConsensusMessage } from "./messages.js";
 import type { DiskRequest, Outgoing, Output } from "./replica-output.js";
 
 type Messages = Pick<Output, "send" | "sendAfterWrite" | "diskRequests">;
-
-const NONE: readonly never[] = [];
 
 export class OutgoingMessages {
   #immediate: Outgoing[] | undefined;

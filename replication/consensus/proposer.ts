@@ -7,6 +7,7 @@
  */
 import { compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
+import { NONE } from "../../core/lists.js";
 import { isQuorum } from "../../ring/configuration.js";
 import { FailedAssertion } from "./assertion.js";
 import { encodeOpenEntry } from "./entry.js";
@@ -17,8 +18,6 @@ import { ReadRounds } from "./read-rounds.js";
 import type { ReplicaLog } from "./replica-log.js";
 import type { Output } from "./replica-output.js";
 import type { ReplicaParts } from "./replica-parts.js";
-
-const NONE: readonly never[] = [];
 
 export class Proposer {
   readonly ballot: Ballot;
@@ -193,9 +192,11 @@ export class Proposer {
     const round = this.#reads.seal(nowMs);
     const commit = { commitIndex, tell: this.#sendCommitNotice };
     this.#sendCommitNotice = false;
-    for (const [to, follower] of this.#followers) {
+    // `for...of` would allocate a pair for each follower and an iterator for its spans.
+    this.#followers.forEach((follower, to) => {
       const spans = follower.next(tail, settings, nowMs, commit);
-      for (const { previousIndex, previousBallot, entries } of spans) {
+      for (let i = 0; i < spans.length; i++) {
+        const { previousIndex, previousBallot, entries } = spans[i]!;
         outgoing.send(to, {
           kind: "accept",
           partition,
@@ -210,7 +211,7 @@ export class Proposer {
       }
       if (round !== undefined && isVoter(configuration, to))
         outgoing.send(to, { kind: "confirm", partition, epoch, ballot, round, commitIndex });
-    }
+    });
   }
 
   /** Removes and returns the reads whose round a majority has confirmed and whose dependencies are committed (R7). */

@@ -4,14 +4,12 @@
  */
 import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
-import { appended } from "../../core/lists.js";
+import { appended, NONE } from "../../core/lists.js";
 import { FailedAssertion } from "./assertion.js";
 import { previousBallotOf } from "./entry.js";
 import type { LogTail } from "./log-tail.js";
 import type { LogEntry } from "./messages.js";
 import type { LogWrite } from "./replica-output.js";
-
-const NONE: readonly never[] = [];
 
 export class ReplicaLog {
   readonly tail: LogTail;

@@ -13,6 +13,7 @@
  */
 import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { Epoch, LogIndex, NodeId, PartitionId } from "../../core/ids.js";
+import { NONE } from "../../core/lists.js";
 import type { Random } from "../../core/random.js";
 import type { Configuration } from "../../ring/configuration.js";
 import { Acceptor } from "./acceptor.js";
@@ -41,8 +42,6 @@ import { ReplicaLog } from "./replica-log.js";
 import type { DiskRequest, LogWrite, Outgoing, Output } from "./replica-output.js";
 import { headerOf, type ReplicaParts } from "./replica-parts.js";
 import { DEFAULT_REPLICA_SETTINGS, type ReplicaSettings } from "./replica-settings.js";
-
-const NONE: readonly never[] = [];
 
 export class Replica {
   readonly partition: PartitionId;

@@ -8,6 +8,7 @@ import { isOutgoing } from "../../core/record-kind.js";
 import type { TimeSlice } from "../../core/scheduler.js";
 import { MISS, type RowCache } from "../../storage/cache/row-cache.js";
 import type { Family, Reader, Row } from "../../storage/store.js";
+import { appended, NONE } from "../../core/lists.js";
 import { OversizedError, PAYLOAD_BYTES_MAX } from "../message-limits.js";
 import { ApplyPause } from "../scrub/apply-pause.js";
 import type { LocalRead, ReplicaWork, Settle } from "./request.js";
@@ -172,18 +173,18 @@ export class AppliedState {
     const twin = this.#options.twin();
     const rangeBefore = this.range;
     let next = this.#appliedIndex + 1;
-    const effects: Effect[] = [];
-    const locked: Effect[] = [];
-    const outbox: Row[] = [];
+    let effects: Effect[] | undefined;
+    let locked: Effect[] | undefined;
+    let outbox: Row[] | undefined;
     for (const entry of entries) {
       if (entry.index !== next++ || entry.index > commitIndex) {
         const problem = `entry ${entry.index} is applied in place of ${next - 1}, at commit index ${commitIndex}`;
         throw new FailedAssertion("R5", problem, this.#options.partition);
       }
       for (const { key, value, end } of effectsOf(entry.bytes)) {
-        if (listsEffects) effects.push({ key, value });
-        if (isOutgoing(key) && value !== undefined) outbox.push({ key, value });
-        if (isLockKey(key)) locked.push({ key, value });
+        if (listsEffects) effects = appended(effects, { key, value });
+        if (isOutgoing(key) && value !== undefined) outbox = appended(outbox, { key, value });
+        if (isLockKey(key)) locked = appended(locked, { key, value });
         const stored = value === undefined ? undefined : withVersion(entry.index, value);
         const mutation = { family, key, value: stored, end };
         turn.applied.push(mutation);
@@ -199,8 +200,8 @@ export class AppliedState {
     turn.applied.push({ family, key: APPLIED_KEY, value: encodeApplied(last) });
     const isNewRange = this.range !== rangeBefore;
     turn.afterVisible.push(() => {
-      for (const { key, value } of locked) locks.changed(key, value);
-      this.#becameVisible(last.index, effects, outbox);
+      for (const { key, value } of locked ?? NONE) locks.changed(key, value);
+      this.#becameVisible(last.index, effects ?? NONE, outbox ?? NONE);
       if (isNewRange) this.#options.onRange(rangeBefore);
     });
   }
