@@ -1,4 +1,8 @@
-/** Mutants of the read barrier: one for each condition of R43. */
+/**
+ * Mutants of the read barrier: one for each condition of R43, except the epoch. No read goes wrong without that check
+ * alone. A move goes on only after an OPEN of the new epoch is committed (R30), and a reader of the old epoch lacks that
+ * entry, so the check of its log refuses the read too.
+ */
 import { caughtBy, patch, type Mutant } from "./mutant.js";
 
 const BARRIER = "replication/consensus/read-barrier.ts";
@@ -40,11 +44,6 @@ export const BARRIER_MUTANTS: readonly Mutant[] = [
     "R43",
     "a replica without a vote confirms a barrier",
     patch(REPLICA, PROMISES, "|| !sameBallot(ballot, this.promised)) return NOT_CONFIRMED;"),
-  ),
-  byExplorer(
-    "R43",
-    "a voter confirms a barrier of another epoch",
-    patch(REPLICA, "if (epoch !== this.configuration.epoch ||", "if (epoch < 0 ||"),
   ),
   byExplorer(
     "R43",

@@ -33,7 +33,7 @@ export const FAULT_KINDS = [
   "oldSource",
   /** A leader is replaced, and does not notice although its links are up. */
   "unnoticedTakeover",
-  /** The replies to read barriers arrive long after the writes that followed them. */
+  /** The replies to read barriers arrive long after the writes that followed them, whose commit notices are lost. */
   "slowBarriers",
   "pause",
   "longPause",

@@ -172,9 +172,10 @@ export class Nemesis<Node extends SimulatedProcess = SimulatedProcess> implement
       case "unnoticedTakeover":
         return takeOverUnnoticed(this.#cluster, this.#random, durationMs);
       case "slowBarriers":
-        network.delay(durationMs, ({ message }) =>
-          message.kind === "barrierReply" ? nextBetween(this.#random, ...SLOW_BARRIER_MS) : 0,
-        );
+        network.delay(durationMs, ({ message }) => {
+          if (message.kind === "barrierReply") return nextBetween(this.#random, ...SLOW_BARRIER_MS);
+          return message.kind === "accept" && message.entries.length === 0 ? Infinity : 0;
+        });
         return true;
       case "pause":
       case "longPause":

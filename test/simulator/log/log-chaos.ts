@@ -124,5 +124,15 @@ export function faultsOf({ seed, without }: SeedOptions): Fault[] {
   const { nodeCount, corruptible } = drawShape(world.stream("shape"));
   const flipsBits = corruptible.length > 0;
   const faults = drawFaults(world.stream("faults"), { nodeCount, chaosMs: CHAOS_MS, flipsBits });
+  // Few strong reads overlap, so a short fault would rarely meet two of them.
+  if (seed % 4 === 1)
+    faults.unshift({
+      number: 0,
+      kind: "slowBarriers",
+      atMs: 0,
+      durationMs: CHAOS_MS,
+      nodes: [0],
+      strength: 0,
+    });
   return faults.filter(({ number }) => without?.has(number) !== true);
 }

@@ -134,7 +134,14 @@ export class RegisterClients implements Clients<ReplicaNode> {
     const value = ++this.#nextValue;
     const write = (command: RegisterCommand): Promise<void> => this.#write(random, node, partition, command);
     const dice = random.next();
-    if (dice < 0.2) return this.#readStrong(node, partition, key);
+    if (dice < 0.15) return this.#readStrong(node, partition, key);
+    if (dice < 0.2) {
+      // The first read's barrier may still be waiting when the second read arrives (R43).
+      const reader = this.#anyNode(random) ?? node;
+      const read = () => (reader.isUp ? this.#readStrong(reader, partition, key) : undefined);
+      await Promise.all([read(), write({ kind: "put", key, value }).then(read)]);
+      return;
+    }
     if (dice < 0.25) return this.#readStrong(node, partition, counter);
     if (dice < 0.3) return this.#readBatch(node, partition, "strong");
     if (dice < 0.34) return this.#readBatch(node, partition, "eventual");
