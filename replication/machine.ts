@@ -104,6 +104,11 @@ export interface CachedView extends Pick<PartitionView, "lockOf"> {
   scan(range: Range): Row[] | undefined;
   /** Runs `read` without copying rows. `read` must not modify, keep or return the rows' bytes. */
   lend<T>(read: () => T): T;
+  /**
+   * Runs `read` on all rows, for a read that the cache cannot serve. If the rows are replaced or split meanwhile, or if
+   * they cannot be read here, resolves to the result of `otherwise` (M7). Rejects with CoveyError if the read is refused.
+   */
+  readStored<T>(read: (view: PartitionView) => Promise<T>, otherwise: () => Promise<T>): Promise<T>;
 }
 
 /** A function that serves one read in place of `PartitionMachine.read`. `cached` is the part of `view` that is in memory. */

@@ -36,19 +36,23 @@ const NO_BYTES = new Uint8Array(0);
 /** A point read, whether or not it was encoded. */
 export type ItemsRequest = Pick<GetRequest, "keys" | "clauses" | "asksForLocks">;
 
-/** Returns no items if the request asks for locks and an item has one. */
+/**
+ * Returns no items if the request asks for locks and an item has one. Clear `remembers` if the cache has just missed. Most
+ * such rows are evicted before they are read again, so only a later hit keeps their decrypted form.
+ */
 export async function readStoredItems(
   request: ItemsRequest,
   view: PartitionView,
   tables: TableLookup,
   slice: TimeSlice,
+  remembers = true,
 ): Promise<readonly (FoundItem | undefined)[]> {
   if (isHeld(request, view)) return [];
   const stored =
     request.keys.length === 1 ? [await view.get(request.keys[0]!)] : await view.getMany(request.keys);
   // A closed table without a lock has no items left, so read its record only if an item is missing (F2).
   if (stored.includes(undefined)) refuseClosedTable(await view.get(tableRecordKey(request.keys)));
-  const shown = new ItemProjector(stored, request, tables, slice);
+  const shown = new ItemProjector(stored, request, tables, slice, remembers);
   return shown.now() ?? (await shown.later());
 }
 
@@ -139,6 +143,7 @@ class ItemProjector {
   readonly #projection: BoundProjection | undefined;
   readonly #tables: TableLookup;
   readonly #slice: TimeSlice;
+  readonly #remembers: boolean;
   #bytes = 0;
 
   constructor(
@@ -146,7 +151,9 @@ class ItemProjector {
     { keys, clauses }: Pick<GetRequest, "keys" | "clauses">,
     tables: TableLookup,
     slice: TimeSlice,
+    remembers = true,
   ) {
+    this.#remembers = remembers;
     this.#stored = stored;
     this.#keys = keys;
     this.#projection = bindTrusted(clauses, "FilterExpression").projection;
@@ -184,7 +191,7 @@ class ItemProjector {
   }
 
   #show(i: number, value: Uint8Array): Uint8Array {
-    const json = jsonOfRow(this.#tables, this.#keys[i]!, value, true);
+    const json = jsonOfRow(this.#tables, this.#keys[i]!, value, this.#remembers);
     return this.#projection === undefined ? json : encodeItem(project(this.#projection, decodeItem(json)));
   }
 }

@@ -22,6 +22,8 @@ import { readCachedPage, readPage } from "./page-read.js";
 /** Sentinel for a result that was read locally and not encoded. */
 const READ_HERE = new Uint8Array(0);
 
+type FoundItems = readonly (FoundItem | undefined)[];
+
 /** Builds the response for a page. The page's bytes may belong to the cache, so the response must be a copy. */
 type Respond = (page: Page) => Uint8Array;
 
@@ -43,15 +45,25 @@ export class LocalReads {
     this.#tables = tables;
   }
 
-  /** Returns the items if the cache can serve them immediately, or undefined otherwise. */
-  cachedItems(
+  /**
+   * Serves a read that this node's replica need not wait for: immediately from the cache, or else from the store. Any
+   * other read is left to `otherwise`. Throws or rejects with CoveyError.
+   */
+  itemsHere(
     partition: PartitionId,
     request: ItemsRequest,
     options: ReadOptions,
-  ): readonly (FoundItem | undefined)[] | undefined {
-    return this.#fromCache(partition, options, (view) =>
-      readCachedItems(request, view, this.#tables, this.#sliceOf(options)),
+    otherwise: () => Promise<FoundItems>,
+  ): FoundItems | Promise<FoundItems> {
+    const slice = this.#sliceOf(options);
+    const found = this.#fromCache(
+      partition,
+      options,
+      (cached) =>
+        readCachedItems(request, cached, this.#tables, slice) ??
+        cached.readStored((view) => readStoredItems(request, view, this.#tables, slice, false), otherwise),
     );
+    return found ?? otherwise();
   }
 
   /** Reads items from any eligible replica; see `readStoredItems`. Throws the same errors as `Partitions.read`. */
@@ -64,8 +76,8 @@ export class LocalReads {
     let items: readonly (FoundItem | undefined)[] | undefined;
     const readHere: ViewRead = async (view, slice, cached) => {
       items =
-        options.consistency === "strong" ? readCachedItems(request, cached, this.#tables, slice) : undefined;
-      items ??= await readStoredItems(request, view, this.#tables, slice);
+        readCachedItems(request, cached, this.#tables, slice) ??
+        (await readStoredItems(request, view, this.#tables, slice, false));
       return READ_HERE;
     };
     const result = await partitions.read(partition, encodeReadRequest(request), { readHere, ...options });

@@ -85,7 +85,12 @@ export class AppliedState {
     this.#options = options;
     this.range = options.range;
     this.view = partitionView(options.context.store, options.family, () => this.range, options.locks);
-    this.cachedView = cachedView(options.context.store.cache, options.family, options.locks);
+    this.cachedView = cachedView(
+      options.context.store.cache,
+      options.family,
+      options.locks,
+      this.#readStored,
+    );
     this.#appliedIndex = options.index;
     this.#visibleIndex = options.index;
   }
@@ -130,20 +135,38 @@ export class AppliedState {
       },
       (error: unknown) => {
         this.#countRead(slice, part);
-        if (error instanceof CoveyError && !isTransient(error)) return settle({ kind: "refused", error });
-        // The store never throws these errors, so this is a bug. Refuse the read, because it would fail on every other
-        // replica too.
-        if (error instanceof RangeError || error instanceof TypeError) {
-          this.#options.onBug(error);
-          return settle({
-            kind: "refused",
-            error: new CoveyError("InternalServerError", "the read failed because of an internal error"),
-          });
-        }
-        if (!(error instanceof CoveyError)) this.#options.readFailed(error);
-        settle({ kind: "elsewhere", hint: undefined });
+        const refusal = this.#refusalFor(error);
+        settle(refusal ? { kind: "refused", error: refusal } : { kind: "elsewhere", hint: undefined });
       },
     );
+  }
+
+  /** See `CachedView.readStored`. */
+  readonly #readStored: CachedView["readStored"] = (read, otherwise) => {
+    const { range, generation } = this;
+    // A split may seal and sweep the rows while they are being read (L9).
+    const isValid = (): boolean => this.isIntactSince(generation) && this.range === range;
+    return read(this.view).then(
+      (result) => (isValid() ? result : otherwise()),
+      (error: unknown) => {
+        const refusal = this.#refusalFor(error);
+        if (refusal !== undefined && isValid()) throw refusal;
+        return otherwise();
+      },
+    );
+  };
+
+  /** Reports the error of a read. Returns the error for the client, or undefined if another replica may succeed. */
+  #refusalFor(error: unknown): CoveyError | undefined {
+    if (error instanceof CoveyError) return isTransient(error) ? undefined : error;
+    // The store never throws these errors, so this is a bug. Refuse the read, because it would fail on every other
+    // replica too.
+    if (error instanceof RangeError || error instanceof TypeError) {
+      this.#options.onBug(error);
+      return new CoveyError("InternalServerError", "the read failed because of an internal error");
+    }
+    this.#options.readFailed(error);
+    return undefined;
   }
 
   #countRead(slice: TimeSlice, { usedMs }: TimeSlice): void {
@@ -273,7 +296,7 @@ export function partitionView(
     get range() {
       return range();
     },
-    get: async (key) => bareValue(await store.get(family, key)),
+    get: (key) => store.get(family, key).then(bareValue),
     getMany: async (keys) => (await store.getMany(family, keys)).map(bareValue),
     getVersions: async (keys) =>
       (await store.getMany(family, keys)).map(
@@ -286,8 +309,14 @@ export function partitionView(
 }
 
 /** Like `partitionView`, for cached rows. */
-function cachedView(cache: RowCache, family: Family, locks: Locks): CachedView {
+function cachedView(
+  cache: RowCache,
+  family: Family,
+  locks: Locks,
+  readStored: CachedView["readStored"],
+): CachedView {
   return {
+    readStored,
     getMany: (keys) => {
       const values = cache.getMany(family, keys);
       return values === MISS ? undefined : values.map(bareValue);

@@ -34,13 +34,14 @@ export class CachedStore implements Store {
     return this.#store.writeCount;
   }
 
-  async get(family: Family, key: Uint8Array): Promise<Uint8Array | undefined> {
+  get(family: Family, key: Uint8Array): Promise<Uint8Array | undefined> {
     const cached = this.cache.get(family, key);
-    if (cached !== MISS) return cached;
+    if (cached !== MISS) return Promise.resolve(cached);
     const asOf = this.cache.visible;
-    const value = await this.#store.get(family, key);
-    this.cache.keep(family, key, value, asOf);
-    return value;
+    return this.#store.get(family, key).then((value) => {
+      this.cache.keep(family, key, value, asOf);
+      return value;
+    });
   }
 
   async getMany(family: Family, keys: readonly Uint8Array[]): Promise<(Uint8Array | undefined)[]> {

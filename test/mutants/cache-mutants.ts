@@ -1,6 +1,7 @@
 /** Mutants that make cached rows diverge from the store, or that serve reads from the cache when they must not. */
 import { caughtBy, patch, type Mutant } from "./mutant.js";
 
+const APPLIED = "replication/partition/applied-state.ts";
 const ARENA = "storage/cache/arena.ts";
 const CACHE = "storage/cache/row-cache.ts";
 const LIST = "storage/cache/key-list.ts";
@@ -124,6 +125,16 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
     "M7",
     "cache: it serves strong reads without asking the leader",
     patch("replication/requests/client-requests.ts", `consistency === "strong" || trace`, "trace"),
+  ),
+  byDerived(
+    "M7",
+    "cache: a miss is served from rows that are being replaced",
+    patch(APPLIED, "this.isIntactSince(generation) && this.range", "this.range"),
+  ),
+  caughtBy("splits")(
+    "M7",
+    "cache: a miss is served by a partition that has split",
+    patch(APPLIED, " && this.range === range"),
   ),
   byLog(
     "M8",

@@ -270,6 +270,7 @@ export class LocalPartitions implements Partitions, PartitionRouter, Replicas {
       scan: (range) => unlessMissed(cache.scan(partition, range)),
       lockOf: (itemKey) => this.#views[partition]!.lockOf(itemKey),
       lend: (read) => cache.lend(read),
+      readStored: (read) => read(this.#views[partition]!),
     };
   }
 

@@ -32,15 +32,23 @@ export function countItems({ work }: RequestContext, items: readonly (FoundItem 
 export function readItems(
   read: ItemsRead,
   options: ReadOptions,
+  services: Services,
+): readonly (FoundItem | undefined)[] | Promise<readonly (FoundItem | undefined)[]> {
+  const { partition, keys } = leadingKeys(services.partitions.current, read.keys);
+  const otherwise = () => readAnywhere(read, options, services);
+  return services.localReads.itemsHere(partition, { keys, clauses: read.clauses }, options, otherwise);
+}
+
+function readAnywhere(
+  read: ItemsRead,
+  options: ReadOptions,
   { partitions, localReads, transactions }: Services,
 ): Promise<readonly (FoundItem | undefined)[]> {
   return followSplits(partitions, async (now) => {
     const { partition, keys } = leadingKeys(now, read.keys);
     const { clauses } = read;
     const request = { kind: "get", keys, clauses, asksForLocks: options.consistency === "strong" } as const;
-    const found =
-      localReads.cachedItems(partition, request, options) ??
-      (await localReads.items(now, partition, request, options));
+    const found = await localReads.items(now, partition, request, options);
     return found.length > 0 ? found : await transactions.items.read(now, { keys, clauses }, options);
   });
 }
