@@ -15,9 +15,9 @@ export type Budget = Omit<Traffic, "diskBytes">;
 const IDLE = { messages: 0.05, frames: 0.05, peerBytes: 20, syncs: 0.02, mutations: 0.05 };
 
 export const BUDGETS = {
-  PutItem: { messages: 3.3, frames: 1.5, peerBytes: 1_650, syncs: 0.75, mutations: 8.1, heapBytes: 102_000 },
-  GetItemStrong: { ...IDLE, messages: 2.6, frames: 1.2, peerBytes: 480, heapBytes: 52_000 },
-  QueryStrong: { ...IDLE, messages: 2.6, frames: 1.2, peerBytes: 19_000, heapBytes: 160_000 },
-  GetItemEventual: { ...IDLE, heapBytes: 31_500 },
-  GetItemUncached: { ...IDLE, heapBytes: 41_500 },
+  PutItem: { messages: 3.1, frames: 1.25, peerBytes: 1_460, syncs: 0.66, mutations: 8.1, heapBytes: 90_000 },
+  GetItemStrong: { ...IDLE, messages: 0.35, frames: 0.35, heapBytes: 40_500 },
+  QueryStrong: { ...IDLE, messages: 0.35, frames: 0.35, heapBytes: 117_000 },
+  GetItemEventual: { ...IDLE, heapBytes: 30_000 },
+  GetItemUncached: { ...IDLE, heapBytes: 35_000 },
 } satisfies Partial<Record<OperationName, Budget>>;
