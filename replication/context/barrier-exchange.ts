@@ -53,6 +53,8 @@ export class BarrierExchange {
   readonly #peers = new Map<NodeId, Peer>();
   /** The reads of this turn. They never join a barrier that has begun, since its results may be older than they are. */
   #next = new Map<Replica, AfterBarrier[]>();
+  /** The voter that last refused each replica's barrier. It may have lost its vote, and would still reply fastest. */
+  readonly #refusedBy = new WeakMap<Replica, NodeId>();
   #lastId: number;
   #isStopped = false;
 
@@ -96,8 +98,9 @@ export class BarrierExchange {
     const nowMs = this.#options.clock.monotonicMs();
     peer.roundTripMs = nowMs - sentMs;
     waiting.forEach((one, i) => {
-      if (one.barrier.add(from, results[i] ?? NOT_CONFIRMED)) this.#passIfConfirmed(one, nowMs);
-      else this.#end(one.reads, undefined);
+      if (one.barrier.add(from, results[i] ?? NOT_CONFIRMED)) return this.#passIfConfirmed(one, nowMs);
+      this.#refusedBy.set(one.consensus, from);
+      this.#end(one.reads, undefined);
     });
   }
 
@@ -129,11 +132,10 @@ export class BarrierExchange {
   #begin(): void {
     const { clock, transport } = this.#options;
     const nowMs = clock.monotonicMs();
-    const delayMs = (nodeId: NodeId): number => this.#delayMs(nodeId, nowMs);
     const requests = new Map<NodeId, Waiting[]>();
     for (const [consensus, reads] of this.#takeNext()) {
       const barrier = consensus.beginBarrier();
-      const voters = barrier?.votersToAsk(delayMs);
+      const voters = barrier?.votersToAsk((nodeId) => this.#delayMs(consensus, nodeId, nowMs));
       if (barrier === undefined || voters === undefined) {
         this.#end(reads, undefined);
         continue;
@@ -162,10 +164,12 @@ export class BarrierExchange {
   }
 
   /** Estimates how long a peer takes to reply. A request in flight counts too, so that a frozen peer is soon avoided. */
-  #delayMs(nodeId: NodeId, nowMs: number): number {
-    if (!this.#options.transport.isLinked(nodeId)) return Infinity;
+  #delayMs(consensus: Replica, nodeId: NodeId, nowMs: number): number {
+    const { transport, settings } = this.#options;
+    if (!transport.isLinked(nodeId)) return Infinity;
     const peer = this.#peers.get(nodeId);
-    return peer === undefined ? 0 : Math.max(peer.roundTripMs, nowMs - (peer.asked[0]?.sentMs ?? nowMs));
+    const ms = peer === undefined ? 0 : Math.max(peer.roundTripMs, nowMs - (peer.asked[0]?.sentMs ?? nowMs));
+    return this.#refusedBy.get(consensus) === nodeId ? ms + settings.barrierTimeoutMs / 2 : ms;
   }
 
   #passIfConfirmed({ consensus, barrier, reads }: Waiting, nowMs: number): void {

@@ -17,8 +17,11 @@ interface StrongRead extends PendingRequest {
   readonly result: Uint8Array | undefined;
 }
 
-interface Unapplied {
-  readonly index: LogIndex;
+/** A follower's store gets this many barrier timeouts for a read. Large reads are slow anywhere, and should not run twice. */
+const STORE_TIMEOUTS = 10;
+
+/** A read that only waits for this replica. */
+interface Confirmed {
   readonly read: StrongRead;
   /** When the read goes elsewhere, on the monotonic clock. */
   readonly untilMs: number;
@@ -45,7 +48,9 @@ export class StrongReads {
   readonly #waiting: StrongRead[] = [];
   /** Reads waiting for their read round, keyed by id. */
   readonly #confirming = new Pending<StrongRead>();
-  readonly #unapplied: Unapplied[] = [];
+  readonly #unapplied: (Confirmed & { readonly index: LogIndex })[] = [];
+  /** Reads waiting for the store, keyed by id. */
+  readonly #reading = new Pending<Confirmed>();
   /** Invariant: all effects up to this index are readable from the store. */
   #visibleIndex: LogIndex;
 
@@ -63,7 +68,7 @@ export class StrongReads {
 
   /** Whether any read has a deadline to check. */
   get isBusy(): boolean {
-    return this.#waiting.length + this.#confirming.size + this.#unapplied.length > 0;
+    return this.#waiting.length + this.#confirming.size + this.#unapplied.length + this.#reading.size > 0;
   }
 
   /** Adds a read to the replica's next barrier. Returns false if barriers cannot be used. */
@@ -71,8 +76,9 @@ export class StrongReads {
     const read = { request, settle, result: undefined };
     return this.#context.barriers.join(this.#replica, (readIndex) => {
       if (readIndex !== undefined) return this.#serveAt(readIndex, read);
-      if (this.#confirm(read, 0)) this.#wake();
-      else settle({ kind: "elsewhere", hint: this.#replica.leader });
+      if (!this.#replica.isLeading) return settle({ kind: "elsewhere", hint: this.#replica.leader });
+      this.#confirmOrWait(read);
+      this.#wake();
     });
   }
 
@@ -106,7 +112,7 @@ export class StrongReads {
   visible(index: LogIndex): void {
     this.#visibleIndex = index;
     if (this.#unapplied.length === 0) return;
-    for (const { read } of takeWhere(this.#unapplied, (waiter) => waiter.index <= index)) this.#serve(read);
+    for (const { read } of takeWhere(this.#unapplied, (waiter) => waiter.index <= index)) this.#read(read);
   }
 
   /** Redirects all unconfirmed reads after the ballot is lost. */
@@ -129,21 +135,32 @@ export class StrongReads {
   expire(nowMs: number): void {
     const late = ({ request }: StrongRead): boolean => request.deadlineMs <= nowMs;
     const expired = [...takeWhere(this.#waiting, late), ...this.#confirming.takeAll(late)];
-    for (const { read } of takeWhere(this.#unapplied, ({ untilMs }) => untilMs <= nowMs)) expired.push(read);
+    const isDue = ({ untilMs }: Confirmed): boolean => untilMs <= nowMs;
+    for (const { read } of [...takeWhere(this.#unapplied, isDue), ...this.#reading.takeAll(isDue)])
+      expired.push(read);
     // Redirect instead of failing. The coordinator enforces the deadline and reports that the replicas are unreachable.
     for (const { settle } of expired) settle({ kind: "elsewhere", hint: undefined });
   }
 
   /** Serves a read once `index`, which this replica has committed, is applied. */
   #serveAt(index: LogIndex, read: StrongRead): void {
-    if (index <= this.#visibleIndex) return this.#serve(read);
-    const { clock, settings } = this.#context;
-    // A follower may be slow to apply where the leader is not.
-    const untilMs = this.#replica.isLeading
-      ? read.request.deadlineMs
-      : clock.monotonicMs() + settings.barrierTimeoutMs;
-    this.#unapplied.push({ index, read, untilMs });
+    if (index <= this.#visibleIndex) return this.#read(read);
+    this.#unapplied.push({ index, read, untilMs: this.#untilMs(read, 1) });
     if (this.#replica.hasOutput) this.#wake();
+  }
+
+  #read(read: StrongRead): void {
+    const id = ++this.#lastId;
+    this.#reading.add(id, { read, untilMs: this.#untilMs(read, STORE_TIMEOUTS) });
+    this.#serve({ request: read.request, settle: (result) => this.#reading.take(id)?.read.settle(result) });
+  }
+
+  /** A follower may be slow where the leader is not, so it gives up after this many barrier timeouts. */
+  #untilMs({ request }: StrongRead, timeouts: number): number {
+    const { clock, settings } = this.#context;
+    return this.#replica.isLeading
+      ? request.deadlineMs
+      : clock.monotonicMs() + timeouts * settings.barrierTimeoutMs;
   }
 
   #confirmOrWait(read: StrongRead): void {

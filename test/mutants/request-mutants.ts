@@ -54,8 +54,8 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     "strong reads do not wait until what they must see is applied",
     patch(
       "replication/partition/strong-reads.ts",
-      "if (index <= this.#visibleIndex) return this.#serve(read);",
-      "if (index >= 0) return this.#serve(read);",
+      "if (index <= this.#visibleIndex) return this.#read(read);",
+      "if (index >= 0) return this.#read(read);",
     ),
   ),
   mutant(

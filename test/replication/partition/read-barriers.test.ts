@@ -134,6 +134,39 @@ describe("a strong read whose barrier fails", () => {
     expect(Math.max(...times)).toBeLessThan(barrierTimeoutMs + 2 * tickMs);
   });
 
+  it("goes to the leader if the follower's store hangs", async () => {
+    const { nodes, read } = await start();
+    const readHere = (): Promise<Uint8Array> => new Promise(() => undefined);
+    const { value, tookMs } = await read(1, 0, { readHere });
+    expect(value).toBe(0);
+    expect(tookMs).toBeLessThan(20 * barrierTimeoutMs);
+    expect(nodes[1]!.driver.barrierReads).toEqual({ passed: 1, failed: 0 });
+  });
+
+  it.each([1, 2])(
+    "asks follower %i only once after it has lost its vote, although it is faster",
+    async (lost) => {
+      const { nodes, network, read } = await start();
+      nodes[lost]!.driver.replicaOf(0)!.consensus.forget();
+      network.delay(8_000, ({ from, message }) =>
+        message.kind === "barrierReply" && from !== nodes[lost]!.name ? 5 : 0,
+      );
+      for (let i = 0; i < 10; i++) await read(0);
+      expect(nodes[0]!.driver.barrierReads).toEqual({ passed: 9, failed: 1 });
+    },
+  );
+
+  it("waits at a new leader until its ballot is open, so that the sender does not doubt it", async () => {
+    const { world, nodes, network, read, sent } = await start();
+    network.delay(1_000, ({ message }) => (message.kind === "accepted" ? 30 : 0));
+    const [old, next] = [nodes[0]!.driver.replicaOf(0)!, nodes[1]!.driver.replicaOf(0)!];
+    old.handOver("n2");
+    while (!next.consensus.isLeading || old.consensus.leader !== "n2") await world.run(world.nowMs + 0.1);
+    expect(next.consensus.isOpen).toBe(false);
+    await read(0);
+    expect(sent.filter((kind) => kind === "forward")).toHaveLength(1);
+  });
+
   it("is rejected when its node stops", async () => {
     const { world, nodes, network, begin } = await start();
     network.intercept = ({ message }) => message.kind === "barrierReply";
