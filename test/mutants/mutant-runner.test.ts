@@ -17,8 +17,6 @@ describe("bugs injected by mutation testing", () => {
 
   test.each([
     { name: "one replica is a quorum for commits", by: /I12|I3|I1|I5/ },
-    // This mutant uses its known seed. If a simulator change invalidates that seed, find a new one with
-    // `npm run test:long mutants -- --record --only "promises are not synced"`.
     { name: "promises are not synced", by: /^R1$/ },
   ])("are caught by the simulator: $name", async ({ name, by }) => {
     const mutant = all.find((one) => one.name === name)!;

@@ -148,6 +148,14 @@ export class MemoryStore implements Store {
     return copyRows(rowsIn(this.#families[family] ?? emptyRows(), range));
   }
 
+  /** Returns the value that the row would have after a power cut. Meant for checkers. */
+  syncedValue(family: Family, key: Uint8Array): Uint8Array | undefined {
+    const undo = this.#unsynced
+      .flat()
+      .find((one) => one.family === family && compareBytes(one.key, key) === 0);
+    return undo === undefined ? this.#families[family]!.get(key) : undo.previous;
+  }
+
   /** Simulates disk corruption by overwriting a row directly. */
   replaceStored(family: Family, { key, value }: Row): void {
     this.#families[family]!.set(copyOf(key), copyOf(value));

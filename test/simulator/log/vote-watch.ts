@@ -5,6 +5,7 @@
 import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../../core/ballot.js";
 import type { LogIndex, NodeId, PartitionId } from "../../../core/ids.js";
 import { quorumReached } from "../../../replication/consensus/quorum.js";
+import { decodeBallot, PROMISE_KEY } from "../../../replication/log/records.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import type { SimulatedProcess } from "../process.js";
 import { Watch } from "../watch.js";
@@ -40,6 +41,14 @@ export class VoteWatch extends Watch {
       votes.led = { ballot, life: node.life };
     } else if (message.granted && ballot.round > 0) {
       votes.promised = ballot;
+      if (!this.corruptible.has(node.name)) {
+        const synced = node.disk.syncedValue(partition, PROMISE_KEY);
+        if (compareBallots(decodeBallot(synced), ballot) < 0)
+          this.#fail(
+            "R1",
+            `${node.name} sends a promise in partition ${partition} that a power cut would lose`,
+          );
+      }
       // A voter with a damaged last record is exempt: it only votes for candidates that have the missing entries (R39).
       if (consensus.lastIndex < votes.heldTo && !consensus.isRecoveringTail)
         this.#fail("R16", `${node.name} votes in partition ${partition} without entry ${votes.heldTo}`);

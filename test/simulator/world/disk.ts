@@ -76,6 +76,11 @@ export class SimulatedDisk {
     return this.#memory.rowsNow(family, range);
   }
 
+  /** Returns the value that the row would have after a power cut, for checkers. */
+  syncedValue(partition: number, key: Uint8Array): Uint8Array | undefined {
+    return this.#memory.syncedValue(familyOf(this, partition), key);
+  }
+
   rowsOfKind(partition: number, kind: number, limit = Infinity): Row[] {
     return this.rowsNow(familyOf(this, partition), {
       gte: Uint8Array.of(kind),
