@@ -5,7 +5,10 @@ import { numberText } from "./summary.js";
 
 /** How many times as much CPU a write takes on twelve nodes as on three (docs/performance.md). */
 const LARGE_CLUSTER_FACTOR = 1.8;
-const READ_MARGIN = 1.25;
+/** A forwarded strong read takes 1.5 times the CPU of a local one, and shares fewer frames in a large cluster. */
+const FORWARDED_READ_FACTOR = 2;
+/** A cloud's virtual core is often half of a physical one. */
+const SLOWER_CORE_FACTOR = 2;
 const PLAN_STEP_MICROSECONDS = 50;
 const BUSY_SHARE = 0.6;
 const COMPACTION_FACTOR = 2;
@@ -26,9 +29,9 @@ const DOLLARS = {
 /** Returns the page's blocks by name. */
 export function sizingBlocks(run: Run): Record<string, string> {
   const serverOf = (name: string) => run.results.find(({ operation }) => operation === name)!.servers[0]!;
-  const cpuOf = (name: string) => serverOf(name).cpu!.value;
+  const cpuOf = (name: string) => serverOf(name).cpu!.value * SLOWER_CORE_FACTOR;
   const write = roundUp(cpuOf("PutItem") * LARGE_CLUSTER_FACTOR, PLAN_STEP_MICROSECONDS);
-  const read = roundUp(cpuOf("GetItemStrong") * READ_MARGIN, PLAN_STEP_MICROSECONDS);
+  const read = roundUp(cpuOf("GetItemStrong") * FORWARDED_READ_FACTOR, PLAN_STEP_MICROSECONDS);
   const { peerBytes, diskBytes, syncs } = serverOf("PutItem").traffic!;
   const coreRate = (BUSY_SHARE * 1e6) / write;
   const megabytes = (CORES_MAX * coreRate * diskBytes * COMPACTION_FACTOR) / 1e6;

@@ -155,9 +155,9 @@ describe("the documents that the benchmark writes", () => {
 
   test("derive cores, disks and money from the measured costs", async () => {
     const root = copyOfDocuments();
-    await publish([runOf("sizing", 540)], root);
+    await publish([runOf("sizing", 270)], root);
     const page = read(root, "docs/sizing.md");
-    expect(page).toContain("(writes per second × 0.001 + reads per second × 0.0007) / 0.6");
+    expect(page).toContain("(writes per second × 0.001 + reads per second × 0.0011) / 0.6");
     expect(page).toContain("340 nodes take about 200,000 writes");
     expect(page).toContain("about 190 MB per second, with about 4,800 syncs");
     expect(page).toContain("| 100,000 | 12 with 16 cores | 6,050 | 336 | 5,260 | **11,600** |");
