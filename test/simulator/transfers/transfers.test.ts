@@ -6,7 +6,7 @@ import { runTransfersChaos } from "./transfers-chaos.js";
 test("snapshot transfers produce exact copies despite disk stalls, crashes and late messages", async () => {
   const faults = ["syncStall", "snapshotStall", "sourceCrash", "receiverCrash", "held", "oldReply"];
   const work = { transfers: 4, "follower reads": 20, ...Object.fromEntries(faults.map((kind) => [kind, 0])) };
-  const tally = await runTestSeeds("transfers", 10, work);
+  const tally = await runTestSeeds("transfers", 13, work);
   expect(tally.sum("chunks")).toBeGreaterThan(4 * tally.sum("transfers"));
 });
 
