@@ -97,8 +97,11 @@ describe("a web page", needs("chromium"), () => {
     const dev = spawn(process.execPath, [MAIN, "dev", "--memory", "--port", "0"]);
     const ended = once(dev, "close");
     onTestFinished(async () => void (dev.kill(), await ended));
-    const [banner] = (await once(dev.stdout, "data")) as [Buffer];
-    const admin = portOf(/^admin +(\S+)/m.exec(banner.toString())![1]!);
+    const adminLine = /^admin +(\S+).*\n/m;
+    let banner = "";
+    dev.stdout.on("data", (chunk: Buffer) => (banner += chunk.toString()));
+    while (!adminLine.test(banner)) await once(dev.stdout, "data");
+    const admin = portOf(adminLine.exec(banner)![1]!);
     const scripts = [
       listTables("/"),
       post("/dev/reset", { "content-type": "application/json" }, {}),
