@@ -3,8 +3,9 @@
  * `test/end-to-end/operations/budgets.test.ts` checks this, and prints today's counts. Its load differs from the benchmark's: batches
  * are smaller, and its unoptimized code allocates about half as much again.
  *
- * The budgets lie about a tenth above the counts, and a half for frames and syncs, which depend on timing. Lower a budget with
- * each gain, and raise one only for a reason that the commit states.
+ * A busy machine counts up to a tenth more, because more timers fire in each round. So the budgets lie about a sixth above the
+ * counts of a quiet machine, and a half for frames and syncs. Lower a budget with each gain, and try it beside a few busy loops.
+ * Raise one only for a reason that the commit states.
  */
 import type { Traffic } from "./cluster/traffic.js";
 import type { OperationName } from "./load/operations.js";
@@ -15,9 +16,9 @@ export type Budget = Omit<Traffic, "diskBytes">;
 const IDLE = { messages: 0.05, frames: 0.05, peerBytes: 20, syncs: 0.02, mutations: 0.05 };
 
 export const BUDGETS = {
-  PutItem: { messages: 3.1, frames: 1.25, peerBytes: 1_460, syncs: 0.66, mutations: 8.1, heapBytes: 90_000 },
-  GetItemStrong: { ...IDLE, messages: 0.35, frames: 0.35, heapBytes: 40_500 },
-  QueryStrong: { ...IDLE, messages: 0.35, frames: 0.35, heapBytes: 117_000 },
-  GetItemEventual: { ...IDLE, heapBytes: 30_000 },
-  GetItemUncached: { ...IDLE, heapBytes: 35_000 },
+  PutItem: { messages: 3.3, frames: 1.4, peerBytes: 1_460, syncs: 0.75, mutations: 8.1, heapBytes: 103_000 },
+  GetItemStrong: { ...IDLE, messages: 0.35, frames: 0.35, heapBytes: 43_500 },
+  QueryStrong: { ...IDLE, messages: 0.35, frames: 0.35, heapBytes: 127_000 },
+  GetItemEventual: { ...IDLE, heapBytes: 31_500 },
+  GetItemUncached: { ...IDLE, heapBytes: 36_500 },
 } satisfies Partial<Record<OperationName, Budget>>;
