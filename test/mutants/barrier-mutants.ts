@@ -7,6 +7,7 @@ import { caughtBy, patch, type Mutant } from "./mutant.js";
 
 const BARRIER = "replication/consensus/read-barrier.ts";
 const EXCHANGE = "replication/context/barrier-exchange.ts";
+const READS = "replication/partition/strong-reads.ts";
 const REPLICA = "replication/consensus/replica.ts";
 const IS_QUORUM = "isQuorum(this.#configuration, (nodeId) => nodes.includes(nodeId))";
 const PROMISES = "|| !this.#acceptor.promises(ballot)) return NOT_CONFIRMED;";
@@ -71,6 +72,21 @@ export const BARRIER_MUTANTS: readonly Mutant[] = [
     "R43",
     "a barrier takes the reply to an earlier one",
     patch(EXCHANGE, "asked.requestId === requestId", "asked.requestId >= requestId"),
+  ),
+  mutant(
+    "R43",
+    "a read waits for ever in the stalled store of a follower",
+    patch(READS, ", ...this.#reading.takeAll(isDue)"),
+  ),
+  mutant(
+    "R43",
+    "a new leader turns reads away until its ballot is open",
+    patch(READS, "if (!this.#replica.isLeading) return settle(", "if (!this.#replica.isOpen) return settle("),
+  ),
+  mutant(
+    "R43",
+    "a barrier keeps asking the follower that refuses fastest",
+    patch(EXCHANGE, "this.#refusedBy.set(one.consensus, from);"),
   ),
   caughtBy("transfers")(
     "R38",
