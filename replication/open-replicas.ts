@@ -1,7 +1,7 @@
 /** Opens and closes a node's replicas as configurations change, and manages the data left by closed replicas. */
 import { Semaphore } from "../core/async/semaphore.js";
 import { type NodeId, type PartitionId, SYSTEM_PARTITION, type Epoch } from "../core/ids.js";
-import { childOf, firstDepthOf, parentOf } from "../core/partition-map.js";
+import { parentOf } from "../core/partition-map.js";
 import { reached } from "../core/reached.js";
 import { votersOf, type Configuration } from "../ring/configuration.js";
 import { type Family, familyOf } from "../storage/store.js";
@@ -13,7 +13,7 @@ import type { PartitionMachine } from "./machine.js";
 import type { OnApplied } from "./partition/applied-state.js";
 import { isCorrupt } from "./log/records.js";
 import { PartitionReplica } from "./partition/partition-replica.js";
-import { readTwin, restoreTwin, type TwinHost } from "./partition/twin.js";
+import { emptying, readTwin, restoreTwin, type TwinHost } from "./partition/twin.js";
 
 /** Covers every key in a column family, since the first byte is the record kind. */
 const WHOLE_FAMILY = { gte: Uint8Array.of(0), lt: Uint8Array.of(0xff) };
@@ -128,7 +128,7 @@ export class OpenReplicas implements TwinHost {
       const closed: Promise<void>[] = [];
       for (const [partition, replica] of this.#replicas) {
         const configuration = this.configurationOf(partition)!;
-        if (this.#isHeld(partition) && !this.#mustBeForkedAgain(replica, configuration)) {
+        if (this.#isHeld(partition) && !this.#mustStartEmpty(replica, configuration)) {
           replica.configure(configuration);
         } else {
           this.#replicas.delete(partition);
@@ -159,22 +159,6 @@ export class OpenReplicas implements TwinHost {
     );
     const sizes = await Promise.all(growing.map((one) => this.bytesOf(one.partition)));
     return (await this.#options.hasRoomForTwin?.(sizes.reduce((sum, bytes) => sum + bytes, 0))) ?? true;
-  }
-
-  lostChildDepth(partition: PartitionId): number | undefined {
-    const { depth = 0 } = this.configurationOf(partition)!;
-    if (depth === 0 || depth === firstDepthOf(this.#foundingCount, partition)) return undefined;
-    const child = childOf(this.#foundingCount, partition, depth - 1);
-    const isLost = !this.#replicas.has(child) && this.#isOnlySource(this.configurationOf(child)!);
-    return isLost && this.#unsweptParentOf(child) !== undefined ? depth : undefined;
-  }
-
-  /** Returns the children that this node holds no copy of, but can still make from their parent's rows (L19). */
-  forkable(): PartitionId[] {
-    return [...this.configurations.keys()].filter((child) => {
-      const parent = this.#isHeld(child) ? this.#unsweptParentOf(child) : undefined;
-      return parent?.consensus.isComplete === true && this.get(child)?.consensus.isComplete !== true;
-    });
   }
 
   /**
@@ -249,23 +233,13 @@ export class OpenReplicas implements TwinHost {
     return isReplica(this.configurationOf(partition)!, this.#context.self);
   }
 
-  /** Returns the local replica of the child's parent, if it still has all rows that the child began with. */
-  #unsweptParentOf(child: PartitionId): PartitionReplica | undefined {
-    if (!this.#isChild(child)) return undefined;
-    const depth = firstDepthOf(this.#foundingCount, child);
-    const parent = this.get(parentOf(this.#foundingCount, child));
-    if (parent === undefined || parent.consensus.configuration.depth !== depth) return undefined;
-    const { range } = parent;
-    return range.depth < depth || (range.depth === depth && range.sweep === "due") ? parent : undefined;
-  }
-
   /** Whether an unsafe recovery or an accepted loss has left this node as the only voter. Nobody can then send it a copy. */
   #isOnlySource(configuration: Configuration): boolean {
     const voters = votersOf(configuration);
     return configuration.recoveryEpoch !== undefined && voters.every((voter) => voter === this.#context.self);
   }
 
-  #mustBeForkedAgain({ partition, consensus }: PartitionReplica, configuration: Configuration): boolean {
+  #mustStartEmpty({ partition, consensus }: PartitionReplica, configuration: Configuration): boolean {
     const isRecovered = configuration.recoveryEpoch !== consensus.configuration.recoveryEpoch;
     return (
       this.#isChild(partition) && isRecovered && !consensus.isComplete && this.#isOnlySource(configuration)
@@ -282,8 +256,8 @@ export class OpenReplicas implements TwinHost {
   }
 
   /**
-   * Reads a child's replica. It never starts empty (L10), unless every copy is lost (L19). Resolves to undefined if it must
-   * wait for its parent.
+   * Reads a child's replica. It never starts empty (L10), unless an operator has given it up (L19). Resolves to undefined if it
+   * must wait for its parent.
    */
   async #restoreChild(child: PartitionId, configuration: Configuration): Promise<Restored | undefined> {
     const { store, settings } = this.#context;
@@ -291,15 +265,15 @@ export class OpenReplicas implements TwinHost {
     if (this.#waiting.has(parentId) || this.get(parentId)?.twin.mayBecome(child) === true) return undefined;
     await this.#writesDone();
     await readTwin(store, child, () => false);
-    const read = await restorePartition(store, familyOf(store, child), settings);
-    if (read.tail.lastIndex > 0) return read;
+    const family = familyOf(store, child);
+    const read = await restorePartition(store, family, settings);
+    if (read.tail.lastIndex > 0 || read.corruption !== undefined) return read;
     if (!this.#isOnlySource(configuration))
       return { ...read, complete: read.complete && this.#options.hasUnrecordedLoss === true };
-    const parent = this.#unsweptParentOf(child);
-    if (parent === undefined) return read;
-    reached("a lost child is forked again");
-    if (parent.isAtRecordedDepth && parent.consensus.isComplete) parent.twin.forkAgain(child);
-    return undefined;
+    reached("a lost child starts empty");
+    // Its first transfer may have been under way.
+    await store.write(emptying(family), { sync: "always" });
+    return restorePartition(store, family, settings);
   }
 
   async #open(partition: PartitionId): Promise<void> {
@@ -348,9 +322,6 @@ export class OpenReplicas implements TwinHost {
     this.#replicas.set(partition, replica);
     this.#empty.delete(partition);
     this.#waiting.delete(partition);
-    // The parent may have held back its sweep until now (L19).
-    const parent = this.#isOnlySource(configuration) ? this.#unsweptParentOf(partition) : undefined;
-    if (parent !== undefined) this.#context.wake(parent);
     if (waits) replica.catchUp.startAsLearner(this.#context.clock.monotonicMs());
     // Notify the outbox listener, because changes may be left over from when the replica was last open.
     if (!system) this.#context.onOutbox(partition);

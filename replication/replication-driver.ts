@@ -577,11 +577,6 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
     };
   }
 
-  /** See `OpenReplicas.forkable`. */
-  forkable(): PartitionId[] {
-    return this.#replicas.forkable();
-  }
-
   /** See `OpenReplicas.leftovers`. */
   leftovers(): Promise<PartitionId[]> {
     return this.#replicas.leftovers();

@@ -7,7 +7,6 @@
  * persisted epoch k. Those nodes reject lower epochs, so no quorum from step k-1 can still commit.
  */
 import type { Epoch, NodeId, PartitionId } from "../../core/ids.js";
-import { parentOf } from "../../core/partition-map.js";
 import { configurationOf, isQuorum, majorityOf, sourceFor } from "../../ring/configuration.js";
 import type { MembershipChange } from "./membership-change.js";
 import { sameSet, type PartitionChange } from "./partition-change.js";
@@ -42,8 +41,6 @@ export interface MoveObservation {
    * ballot (R3, R30).
    */
   readonly opened: ReadonlyMap<PartitionId, Epoch>;
-  /** For each node, the children that it has no copy of, but can still fork from their parent. */
-  readonly forkable: ReadonlyMap<NodeId, readonly PartitionId[]>;
   readonly reachable: ReadonlySet<NodeId>;
   /**
    * Whether a majority of the system group has persisted the last voter change. If not, a restart could bring back the
@@ -75,12 +72,13 @@ export function scheduleMoves(
   const changes: (PartitionChange | MembershipChange)[] = [];
   const waiting: { partition: PartitionId; reason: string }[] = [];
   const running = new RunningMoves(limits);
-  const blocked = blockedParents(topology, observation);
+  const splitting = openParentsOf(topology);
   const moves: Move[] = [];
   for (const [partition, configuration] of topology.partitions.entries()) {
-    const reason = blocked.get(partition);
-    if (reason === undefined) moves.push({ partition, configuration });
-    else if (configuration.target !== undefined) waiting.push({ partition, reason });
+    // A partition that may have begun to split does not move (L17).
+    if (!splitting.includes(partition)) moves.push({ partition, configuration });
+    else if (configuration.target !== undefined)
+      waiting.push({ partition, reason: "its split is being canceled" });
   }
 
   for (const move of moves.filter(({ configuration }) => configuration.phase !== "stable")) {
@@ -132,28 +130,6 @@ export function mayDropData(
 interface Move {
   readonly partition: PartitionId;
   readonly configuration: PartitionConfiguration;
-}
-
-/**
- * Returns the partitions that must not move because of a split, each with the reason (L17, L19). After an unsafe recovery, a
- * parent stays where it is until the child's only replica has reported that it does not need the parent's rows.
- */
-function blockedParents(
-  topology: Topology,
-  { persisted, forkable }: MoveObservation,
-): Map<PartitionId, string> {
-  const { foundingCount, partitions } = topology;
-  const reasons = new Map(openParentsOf(topology).map((parent) => [parent, "its split is being canceled"]));
-  for (const [child, { replicas, epoch, recoveredAt }] of partitions.entries()) {
-    if (child < foundingCount || recoveredAt === undefined || replicas.length > 1) continue;
-    const survivor = replicas[0]!;
-    const parent = parentOf(foundingCount, child);
-    const hasReported = (persisted.get(survivor)?.[child] ?? 0) >= epoch;
-    const mayFork = !hasReported || forkable.get(survivor)?.includes(child) === true;
-    if (mayFork && takesPart(partitions[parent]!, survivor))
-      reasons.set(parent, `waiting for ${survivor} to rebuild partition ${child} from it`);
-  }
-  return reasons;
 }
 
 /** Prefix of the status message of a move that is still copying data. */

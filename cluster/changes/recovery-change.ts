@@ -5,13 +5,12 @@
  */
 import type { Epoch, NodeId, PartitionId } from "../../core/ids.js";
 import { refused, type Refused } from "./refusal.js";
-import { memberOf, takesPart, type PartitionConfiguration, type Topology } from "../../ring/topology.js";
+import { memberOf, type PartitionConfiguration, type Topology } from "../../ring/topology.js";
 
 export type RecoveryChange =
   /**
    * Makes `survivor` the partition's only voter. `learners` are the intended replicas, possibly including the survivor,
-   * and become voters once they have caught up. `empty` means that no copy is left, so the survivor starts with no
-   * data.
+   * and become voters once they have caught up. A survivor without a copy starts empty.
    */
   | {
       readonly kind: "recoverPartition";
@@ -19,7 +18,6 @@ export type RecoveryChange =
       readonly epoch: Epoch;
       readonly survivor: NodeId;
       readonly learners: readonly NodeId[];
-      readonly empty: boolean;
     }
   /** Starts a new recovery epoch in a partition that may have lost entries, so that no position is used twice (R42). */
   | { readonly kind: "restartPositions"; readonly partition: PartitionId }
@@ -66,18 +64,13 @@ function recoverPartition(
   topology: Topology,
   change: Extract<RecoveryChange, { kind: "recoverPartition" }>,
 ): PartitionConfiguration | Refused {
-  const { partition: id, epoch, survivor, learners, empty } = change;
+  const { partition: id, epoch, survivor, learners } = change;
   const partition = topology.partitions[id];
   if (partition === undefined) return refused("unknownPartition", `partition ${id} does not exist`);
   if (partition.epoch !== epoch)
     return refused("stale", `partition ${id} is at epoch ${partition.epoch}, not ${epoch}`);
   if ([survivor, ...learners].some((nodeId) => memberOf(topology, nodeId) === undefined))
     return refused("unknownMember", `partition ${id} cannot move to a node that is not a member`);
-  if (takesPart(partition, survivor) === empty)
-    return refused(
-      "invalidReplicas",
-      `${survivor} ${empty ? "has a copy" : "has no copy"} of partition ${id}`,
-    );
   const recoveredAt = epoch + 1;
   if (learners.length === 0)
     return { epoch: recoveredAt, replicas: [survivor], phase: "stable", recoveredAt };

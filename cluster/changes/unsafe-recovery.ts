@@ -50,6 +50,8 @@ export interface SurvivorState {
   readonly system: CopyState;
   /** The node's copies of the partitions that it belongs to. */
   readonly copies: ReadonlyMap<PartitionId, CopyState>;
+  /** The highest child whose seal is in one of the node's logs, applied or not, or 0. */
+  readonly lastChild: PartitionId;
   /** Partitions for which the node still has data but is no longer a replica. */
   readonly leftovers: readonly PartitionId[];
 }
@@ -80,6 +82,11 @@ export interface RecoveryPlan {
   readonly partitions: readonly RecoveredPartition[];
   /** Partitions with no complete copy left. They lose all their items and restart empty. */
   readonly emptied: readonly { readonly partition: PartitionId; readonly survivor: NodeId }[];
+  /**
+   * Children that are sealed but not yet in the topology, and whose parent has lost its majority. They count as lost, although
+   * one keeps its items if the parent's survivor has the seal and a complete twin (L19).
+   */
+  readonly unrecorded: readonly PartitionId[];
   /**
    * Partitions that have no complete copy left and no node on which they could restart empty. They are left unchanged.
    */
@@ -122,15 +129,19 @@ export function planRecovery(
   if (systemLost && system === undefined)
     return refused("lostMajority", "no survivor has a complete copy of the system group");
 
+  const hasMajority = (configuration: PartitionConfiguration | undefined): boolean =>
+    configuration !== undefined && isQuorum(configurationOf(configuration), (nodeId) => !isLost(nodeId));
   const placeFor = placerFor(topology, states, staying);
   const partitions: RecoveredPartition[] = [];
   const emptied: RecoveryPlan["emptied"][number][] = [];
   const stuck: PartitionId[] = [];
   const followers = new Map<PartitionId, readonly NodeId[]>();
   for (const [partition, configuration] of topology.partitions.entries()) {
-    if (isQuorum(configurationOf(configuration), (nodeId) => !isLost(nodeId))) continue;
-    const copies = copiesOf(partition, configuration, states, isLost);
-    const [best, ...others] = usableCopies(copies, partition, topology, partitions, states);
+    if (hasMajority(configuration)) continue;
+    // A child's log begins with its seal. Release 0.2.0 reports one that it could make from the parent with an empty log.
+    const [best, ...others] = copiesOf(partition, configuration, states, isLost).filter(
+      ({ lastIndex }) => lastIndex > 0 || partition < topology.foundingCount,
+    );
     if (best !== undefined) {
       const voters = configurationOf(configuration).voters.flat();
       partitions.push({ partition, ...best, lost: [...new Set(voters.filter(isLost))] });
@@ -153,14 +164,15 @@ export function planRecovery(
 
   const changesWith = (learnersOf: (partition: PartitionId) => readonly NodeId[]): TopologyChange[] => [
     ...(system === undefined ? [] : [{ kind: "recoverVoters", nodeId: system.survivor } as const]),
-    ...partitions.map(({ partition, survivor }) => {
+    ...[...partitions, ...emptied].map(({ partition, survivor }) => {
       const { epoch } = topology.partitions[partition]!;
-      const learners = learnersOf(partition);
-      return { kind: "recoverPartition", partition, epoch, survivor, learners, empty: false } as const;
-    }),
-    ...emptied.map(({ partition, survivor }) => {
-      const { epoch } = topology.partitions[partition]!;
-      return { kind: "recoverPartition", partition, epoch, survivor, learners: [], empty: true } as const;
+      return {
+        kind: "recoverPartition",
+        partition,
+        epoch,
+        survivor,
+        learners: learnersOf(partition),
+      } as const;
     }),
     ...lost
       .filter((nodeId) => !topology.fenced.includes(memberOf(topology, nodeId)!.storeId))
@@ -170,14 +182,14 @@ export function planRecovery(
   // those nodes as learners.
   const recovered = applyChanges(
     topology,
-    changesWith((partition) => followers.get(partition)!),
+    changesWith((partition) => followers.get(partition) ?? []),
   );
   if (recovered.kind === "refused") return recovered;
   const plan = planMoves(recovered.topology, [], bytesOf);
   if (plan.kind === "refused") return plan;
   const targets = new Map(plan.targets.map(({ partition, replicas }) => [partition, replicas]));
   const learnersOf = (partition: PartitionId): readonly NodeId[] => {
-    const there = followers.get(partition)!;
+    const there = followers.get(partition) ?? [];
     return there.length === 0 ? there : (targets.get(partition) ?? there);
   };
   return {
@@ -189,6 +201,9 @@ export function planRecovery(
     system,
     partitions,
     emptied,
+    unrecorded: unrecordedChildren(topology, states).filter(
+      (child) => !hasMajority(topology.partitions[parentOf(topology.foundingCount, child)]),
+    ),
     stuck,
     changes: changesWith(learnersOf),
     targets: plan.targets,
@@ -270,26 +285,13 @@ function copiesOf(
   return [];
 }
 
-/**
- * A lost child can be forked again only on the node that its parent is recovered from (L19). Any other copy of the parent is
- * about to be replaced, possibly by one that has already deleted the child's rows.
- */
-function usableCopies(
-  copies: readonly Copy[],
-  partition: PartitionId,
-  { foundingCount, partitions }: Topology,
-  recovered: readonly RecoveredPartition[],
+/** Seals come in order (L13). So one seal in any log proves all earlier ones, even those that no survivor has. */
+function unrecordedChildren(
+  { partitionCount }: Topology,
   states: ReadonlyMap<NodeId, SurvivorState>,
-): readonly Copy[] {
-  if (partition < foundingCount || copies[0]?.lastIndex !== 0) return copies;
-  const parent = recovered.find((one) => one.partition === parentOf(foundingCount, partition));
-  if (parent === undefined) return copies;
-  const { survivor } = parent;
-  // A node that has not heard of the child yet reports nothing about it.
-  const isUnaware = partition >= states.get(survivor)!.topology.partitionCount;
-  return isUnaware && partitions[partition]!.replicas.includes(survivor)
-    ? [{ ...copies[0], survivor }]
-    : copies.filter((copy) => copy.survivor === survivor);
+): PartitionId[] {
+  const last = Math.max(...[...states.values()].map(({ lastChild }) => lastChild));
+  return Array.from({ length: last + 1 - partitionCount }, (_, i) => partitionCount + i);
 }
 
 function byLog(copies: readonly (CopyState & { readonly survivor: NodeId })[]): Copy[] {
@@ -301,7 +303,7 @@ function byLog(copies: readonly (CopyState & { readonly survivor: NodeId })[]): 
 
 /**
  * Returns a function that picks the least loaded node on which a partition can restart empty. The node must have no
- * rows of that partition, not even an incomplete copy.
+ * rows of that partition, not even an incomplete copy. A replica of a child that has never had a copy of it will do (L19).
  */
 function placerFor(
   topology: Topology,
@@ -309,11 +311,13 @@ function placerFor(
   staying: readonly TopologyMember[],
 ): (partition: PartitionId) => NodeId | undefined {
   const loads = new Map(staying.map(({ nodeId }) => [nodeId, states.get(nodeId)!.copies.size]));
+  const isBlank = (nodeId: NodeId, partition: PartitionId): boolean => {
+    const { copies, leftovers } = states.get(nodeId)!;
+    if (!takesPart(topology.partitions[partition]!, nodeId)) return !leftovers.includes(partition);
+    return partition >= topology.foundingCount && (copies.get(partition)?.lastIndex ?? 0) === 0;
+  };
   return (partition) => {
-    const [best] = [...loads]
-      .filter(([nodeId]) => !takesPart(topology.partitions[partition]!, nodeId))
-      .filter(([nodeId]) => !states.get(nodeId)!.leftovers.includes(partition))
-      .sort(([, a], [, b]) => a - b);
+    const [best] = [...loads].filter(([nodeId]) => isBlank(nodeId, partition)).sort(([, a], [, b]) => a - b);
     if (best === undefined) return undefined;
     const [nodeId, load] = best;
     loads.set(nodeId, load + 1);

@@ -217,9 +217,8 @@ export class Moves {
         opened.set(partition, Math.max(opened.get(partition) ?? 0, epoch));
     }
     const reachable = topology.members.map(({ nodeId }) => nodeId).filter((id) => this.#isReachable(id));
-    const forkable = new Map([...this.#reports].map(([nodeId, report]) => [nodeId, report.forkable ?? []]));
     const votersSettled = areVotersSettled(topology, (nodeId) => this.#reports.get(nodeId)?.votersEpoch);
-    return { persisted, matched, opened, forkable, votersSettled, reachable: new Set(reachable) };
+    return { persisted, matched, opened, votersSettled, reachable: new Set(reachable) };
   }
 
   #isReachable(nodeId: NodeId): boolean {

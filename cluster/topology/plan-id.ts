@@ -16,8 +16,8 @@ export function planIdOf({ basedOn, changes, targets }: MovePlan): string {
  * confirms.
  */
 export function recoveryIdOf(plan: RecoveryPlan): string {
-  const { basedOn, system, partitions, emptied, stuck, changes, targets } = plan;
-  return nameOf(basedOn, { system, partitions, emptied, stuck, changes, targets });
+  const { basedOn, system, partitions, emptied, unrecorded, stuck, changes, targets } = plan;
+  return nameOf(basedOn, { system, partitions, emptied, unrecorded, stuck, changes, targets });
 }
 
 function nameOf(basedOn: number, plan: object): string {

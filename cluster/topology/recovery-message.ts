@@ -32,6 +32,8 @@ const stateSchema = z
     epochBound: epochSchema,
     system: row(copySchema.shape),
     copies: list(row({ partition: partitionIdSchema, ...copySchema.shape }), 0, TOPOLOGY_LIMITS.partitions),
+    // Release 0.2.0 sends none.
+    lastChild: partitionIdSchema.default(0),
     leftovers: list(partitionIdSchema, 0, TOPOLOGY_LIMITS.partitions),
   })
   .transform(({ system, copies, ...state }): SurvivorState => ({

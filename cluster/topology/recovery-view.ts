@@ -7,7 +7,7 @@ export type RecoveryView = ReturnType<typeof recoveryView>;
 const NAMED_MAX = 20;
 
 export function recoveryView(plan: RecoveryPlan) {
-  const { basedOn, lost, survivors, system, partitions, emptied, stuck } = plan;
+  const { basedOn, lost, survivors, system, partitions, stuck } = plan;
   return {
     planId: recoveryIdOf(plan),
     basedOn,
@@ -20,7 +20,7 @@ export function recoveryView(plan: RecoveryPlan) {
      * `lastIndex` may be lost.
      */
     partitions,
-    emptied: emptied.map(({ partition }) => partition),
+    emptied: emptiedBy(plan),
     stuck,
     warnings: warningsOf(plan),
     /** The operator must repeat this text exactly to commit the recovery. */
@@ -29,14 +29,20 @@ export function recoveryView(plan: RecoveryPlan) {
 }
 
 /** Returns the confirmation text, which names the lost nodes and the partitions with no copy left. */
-export function confirmationOf({ lost, emptied }: RecoveryPlan): string {
-  const nodes = lost.map(({ name }) => name).sort();
+export function confirmationOf(plan: RecoveryPlan): string {
+  const nodes = plan.lost.map(({ name }) => name).sort();
   const gone = `${nodes.join(", ")} ${nodes.length === 1 ? "is" : "are"} gone for good`;
-  if (emptied.length === 0) return gone;
-  return `${gone} and so are all items of the partitions ${emptied.map(({ partition }) => partition).join(", ")}`;
+  const emptied = emptiedBy(plan);
+  return emptied.length === 0 ? gone : `${gone} and so are all items of the partitions ${emptied.join(", ")}`;
 }
 
-function warningsOf({ system, partitions, emptied, stuck, lost, survivors }: RecoveryPlan): string[] {
+function emptiedBy({ emptied, unrecorded }: RecoveryPlan): number[] {
+  return [...emptied.map(({ partition }) => partition), ...unrecorded];
+}
+
+function warningsOf(plan: RecoveryPlan): string[] {
+  const { system, partitions, stuck, lost, survivors } = plan;
+  const emptied = emptiedBy(plan);
   const warnings: string[] = [];
   if (system !== undefined) {
     const { name } = survivors.find(({ nodeId }) => nodeId === system.survivor)!;
@@ -49,15 +55,10 @@ function warningsOf({ system, partitions, emptied, stuck, lost, survivors }: Rec
       `${partitions.length} partitions have lost their majority. Each continues from its survivor's copy: acknowledged writes after its lastIndex are lost, and a client's retry of one of them is executed again.`,
     );
   }
-  const forked = partitions.filter(({ lastIndex }) => lastIndex === 0).map(({ partition }) => partition);
-  if (forked.length > 0) {
-    warnings.push(
-      `The survivors have no log of partitions ${listed(forked)}. One that a split has just created is rebuilt from its parent, but can lack items if the parent was already deleting them. Check the tables afterwards.`,
-    );
-  }
   if (emptied.length > 0) {
-    const named = emptied.map(({ partition }) => partition);
-    warnings.push(`No complete copy of partitions ${listed(named)} is left: all of their items are lost.`);
+    warnings.push(
+      `No survivor reports a complete copy of partitions ${listed(emptied)}: expect all of their items to be lost. Only a restore from a backup brings them back.`,
+    );
   }
   if (stuck.length > 0) {
     warnings.push(
@@ -66,6 +67,7 @@ function warningsOf({ system, partitions, emptied, stuck, lost, survivors }: Rec
   }
   warnings.push(
     `The stores of ${lost.map(({ name }) => name).join(", ")} are fenced permanently. Stop these nodes first: if they still run, cut off from the survivors, they serve diverging data to the clients that reach them.`,
+    "Disk snapshots cannot undo a recovery: a node that is restored from an earlier one must be rebuilt or replaced. Backups stay usable.",
   );
   return warnings;
 }

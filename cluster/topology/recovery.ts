@@ -16,7 +16,6 @@ import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import { type NodeId, SYSTEM_PARTITION } from "../../core/ids.js";
 import { pause } from "../../core/async/pause.js";
-import { BALLOT_NONE } from "../../core/ballot.js";
 import { reached } from "../../core/reached.js";
 import type { PartitionReplica } from "../../replication/partition/partition-replica.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
@@ -262,16 +261,15 @@ export class Recovery {
   #state(): SurvivorState {
     const { replication, topology: driver } = this.#options;
     const systemGroup = replication.replicaOf(SYSTEM_PARTITION)!;
-    const copies = [...replication.replicas()]
-      .filter(({ partition }) => partition !== SYSTEM_PARTITION)
-      .map((copy) => [copy.partition, copyOf(copy)] as const);
+    const replicas = [...replication.replicas()].filter((replica) => replica !== systemGroup);
     const unseen = systemGroup.consensus.lastIndex - driver.followedIndex;
     return {
       topology: driver.topology,
       // Each log entry that this node has not applied yet may contain one more topology.
       epochBound: driver.newestEpoch + unseen,
       system: copyOf(systemGroup),
-      copies: new Map([...copies, ...replication.forkable().map((child) => [child, FORKABLE] as const)]),
+      copies: new Map(replicas.map((replica) => [replica.partition, copyOf(replica)])),
+      lastChild: Math.max(0, ...replicas.map((replica) => replica.lastChild())),
       leftovers: driver.leftovers,
     };
   }
@@ -281,9 +279,6 @@ export class Recovery {
     this.#options.transport.send(to, { kind: "control", topic: RECOVERY_TOPIC, bytes });
   }
 }
-
-/** A child that can be forked again counts as the least of all complete copies (L19). */
-const FORKABLE: CopyState = { lastBallot: BALLOT_NONE, lastIndex: 0, commitIndex: 0, complete: true };
 
 function copyOf({ consensus, recovery }: PartitionReplica): CopyState {
   const { lastBallot, lastIndex, commitIndex, isComplete } = consensus;

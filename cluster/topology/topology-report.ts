@@ -34,8 +34,6 @@ export const reportSchema = z.object({
   followsSystemGroup: z.boolean(),
   /** Partitions for which the node has data but no replica. */
   leftovers: list(partitionIdSchema, 0, partitionsMax),
-  /** Children that the node has no copy of, but can still fork from their parent (L19). This fact can become false. */
-  forkable: list(partitionIdSchema, 0, partitionsMax).optional(),
   /** Present while a split is under way; see `SplitReport`. These facts can become false. */
   split: z
     .object({
@@ -73,7 +71,6 @@ export function reportOf(
   const matched: TopologyReport["matched"][number][] = [];
   const opened: TopologyReport["opened"][number][] = [];
   const copied: TopologyReport["copied"][number][] = [];
-  const forkable = replication.forkable();
   for (const { partition, consensus, catchUp } of replication.replicas()) {
     const { configuration, openIndex, openedEpoch, commitIndex } = consensus;
     if (partition === SYSTEM_PARTITION || !isMoving(configuration)) continue;
@@ -97,7 +94,6 @@ export function reportOf(
     copied,
     followsSystemGroup: replication.replicaOf(SYSTEM_PARTITION)?.consensus.canVote ?? false,
     leftovers,
-    ...(forkable.length > 0 && { forkable }),
     ...(topology.split && {
       split: { id: topology.split.id, families, ...splitProgressOf(topology, replication) },
     }),

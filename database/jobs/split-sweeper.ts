@@ -1,20 +1,13 @@
 /**
  * Finishes a split in each half: deletes the rows of the other half (L16). Before that, it repeats a seal that the topology lists
- * and an unsafe recovery has lost, and deletes the tables that a recovery has brought back (L19).
+ * and an unsafe recovery has lost (L19).
  */
-import type { Step } from "../../core/background.js";
-import type { PartitionId } from "../../core/ids.js";
 import { childOf, firstDepthOf } from "../../core/partition-map.js";
-import { REPEATABLE, type Partitions } from "../../replication/partitions.js";
+import { REPEATABLE } from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
 import { decodeKeys } from "../commands/read-result.js";
 import { BARRIER, encodeCommand } from "../commands/write-command.js";
-import { rangesOfTable } from "../records/derived-key.js";
-import { statisticsKey, tableIdOfStatisticsKey } from "../records/record-key.js";
-import { rangeOfTableLock } from "../records/table-lock.js";
 import { SWEPT_ROWS } from "../replica/own-rows.js";
-import { sweepRanges } from "../tables/range-sweep.js";
-import { readKeys } from "../tables/read-keys.js";
 import { partitionTask, type Attempt, type Job, type JobContext, type Task } from "./runner/job.js";
 
 export class SplitSweeper implements Job {
@@ -55,8 +48,6 @@ export class SplitSweeper implements Job {
     // Until a majority of the child's replicas has a copy, the parent's rows may be the only ones.
     if (depth >= firstDepthOf(foundingCount, partition))
       await anyDepth.write(childOf(foundingCount, partition, depth), BARRIER, REPEATABLE);
-    if (this.#context.local.localPartition(partition)?.position.recoveryEpoch !== 0)
-      await this.#sweepDeletedTables(partitions, partition, step);
     for (let gte: Uint8Array = SWEPT_ROWS[0].gte; gte.length > 0;)
       gte = await step(async () => {
         const request = encodeReadRequest({ kind: "otherHalf", gte });
@@ -67,26 +58,5 @@ export class SplitSweeper implements Job {
           await partitions.write(partition, encodeCommand({ kind: "sweepHalf", keys, isLast }), REPEATABLE);
         return next;
       });
-  }
-
-  /** A child that was forked again has the rows of tables that were deleted since the seal. The catalog has forgotten those. */
-  async #sweepDeletedTables(partitions: Partitions, partition: PartitionId, step: Step): Promise<void> {
-    const { tables } = this.#context;
-    await tables.refresh();
-    const lt = statisticsKey(tables.lastId + 1);
-    for (let tableId = 0; ; tableId++) {
-      const rest = { after: undefined, gte: statisticsKey(tableId), lt };
-      const [key] = await step(() => readKeys(partitions, partition, rest, 1));
-      if (key === undefined) return;
-      tableId = tableIdOfStatisticsKey(key);
-      if (!tables.hasIssued(tableId) || tables.byId(tableId) !== undefined) continue;
-      await partitions.write(partition, encodeCommand({ kind: "close", tableIds: [tableId] }), REPEATABLE);
-      await sweepRanges(
-        partitions,
-        partition,
-        [...rangesOfTable(tableId, true), rangeOfTableLock(tableId)],
-        step,
-      );
-    }
   }
 }

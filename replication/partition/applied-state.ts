@@ -14,6 +14,7 @@ import { ApplyPause } from "../scrub/apply-pause.js";
 import type { LocalRead, ReplicaWork, Settle } from "./request.js";
 import { FailedAssertion } from "../consensus/assertion.js";
 import { effectsOf } from "../consensus/entry.js";
+import type { LogTail } from "../consensus/log-tail.js";
 import type { CachedView, Effect, PartitionMachine, PartitionView } from "../machine.js";
 import type { LogEntry } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
@@ -46,8 +47,6 @@ export interface AppliedStateOptions {
   /** The initial range. */
   readonly range: PartitionRange;
   readonly twin: () => Pick<Twin, "follow" | "rangeChanged">;
-  /** See `TwinHost.lostChildDepth`. The sweep at that depth is not applied until this returns undefined (L19). */
-  readonly lostChildDepth: () => number | undefined;
   /** Called when a change of the range has become readable. */
   readonly onRange: (before: PartitionRange) => void;
   /** Called when applied effects become readable. The list of effects is empty if `listsEffects` is false. */
@@ -175,6 +174,15 @@ export class AppliedState {
     this.work.requests++;
   }
 
+  /** Returns the partition's depth once all of `log` is applied. */
+  depthAfter(log: LogTail): number {
+    for (let index = log.lastIndex; index > Math.max(log.baseIndex, this.#appliedIndex); index--) {
+      const effect = effectsOf(log.entryAt(index)!.bytes).find(({ key }) => isRangeKey(key));
+      if (effect !== undefined) return decodeRange(effect.value).seals.length;
+    }
+    return this.range.depth;
+  }
+
   /** Takes the newly committed entries and returns those that may be applied now, including any held back earlier. */
   due(committed: readonly LogEntry[]): readonly LogEntry[] {
     let due = committed;
@@ -182,12 +190,7 @@ export class AppliedState {
       due = [...this.#heldBack, ...committed];
       this.#heldBack = [];
     }
-    if (this.#pause !== undefined) due = this.#pause.admit(due);
-    const depth = due.length === 0 ? undefined : this.#options.lostChildDepth();
-    const sweepAt = depth === undefined ? -1 : due.findIndex((entry) => startsSweep(entry, depth));
-    if (sweepAt === -1) return due;
-    this.#heldBack = due.slice(sweepAt);
-    return due.slice(0, sweepAt);
+    return this.#pause?.admit(due) ?? due;
   }
 
   /** Adds the effects of `entries`, which must not be empty, to the turn's writes. */
@@ -276,13 +279,6 @@ export class AppliedState {
     this.#pause?.visible(this.#visibleIndex);
     this.#options.onVisible(this.#visibleIndex, effects);
   }
-}
-
-/** The first step of a sweep always changes the range, in the same entry that deletes the first rows (L16). */
-function startsSweep({ bytes }: LogEntry, depth: number): boolean {
-  const effect = effectsOf(bytes).find(({ key }) => isRangeKey(key));
-  const range = effect && decodeRange(effect.value);
-  return range?.seals.length === depth && range.sweep !== "due";
 }
 
 /** Returns the applied state as the layer above sees it. Only `getVersions` includes the rows' versions. */

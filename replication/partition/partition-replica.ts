@@ -4,6 +4,7 @@
  */
 import type { Position } from "../../core/position.js";
 import type { LogIndex, NodeId, PartitionId } from "../../core/ids.js";
+import { childOf, firstDepthOf } from "../../core/partition-map.js";
 import type { Family, Row } from "../../storage/store.js";
 import { AppliedState, type OnApplied } from "./applied-state.js";
 import type { ApplyPause } from "../scrub/apply-pause.js";
@@ -97,7 +98,6 @@ export class PartitionReplica {
       index: restored.applied.index,
       range: options.range,
       twin: () => this.twin,
-      lostChildDepth: () => options.host.lostChildDepth(partition),
       onRange: (before) => this.#rangeChanged(before, options.host),
       listsEffects: options.onApplied !== undefined,
       onVisible: (index, effects) => this.#becameVisible(index, effects),
@@ -210,6 +210,13 @@ export class PartitionReplica {
   /** The partition's tokens at the applied index. */
   get range(): PartitionRange {
     return this.#applied.range;
+  }
+
+  /** Returns the last child that the log has sealed, applied or not, or 0. Reads all unapplied entries. */
+  lastChild(): PartitionId {
+    const { foundingCount, partition } = this.range;
+    const depth = this.#applied.depthAfter(this.consensus.tail);
+    return depth > firstDepthOf(foundingCount, partition) ? childOf(foundingCount, partition, depth - 1) : 0;
   }
 
   /** Whether the log has applied exactly the seals that the topology lists. */

@@ -22,7 +22,6 @@ import type { OperationTable } from "../log/operation-table.js";
 import type { PartitionRange } from "../log/range-record.js";
 import {
   APPLIED_KEY,
-  decodeApplied,
   decodeTwin,
   encodeApplied,
   encodeOperations,
@@ -57,8 +56,6 @@ const STEP_ROWS = 256;
 const SCAN_ROWS = 32;
 /** A complete twin fetches operations when it lacks those of so many entries. The rest is fetched while clients wait. */
 const OPERATIONS_LAG_MAX = 1_000;
-/** The `begin` of a twin that replaces a lost child. It is sealed as soon as it is complete (L19). */
-const FORK_AGAIN = 0;
 
 /** The replica that the twin copies. */
 interface Parent {
@@ -78,8 +75,6 @@ export interface TwinHost {
   exists(partition: PartitionId): boolean;
   /** Whether the disk has room for the partition's twin, beside the incomplete twins that will be sealed before it. */
   hasRoomFor(partition: PartitionId): Promise<boolean>;
-  /** Returns the depth of the partition's newest child, if that is lost and has yet to be forked again on this node (L19). */
-  lostChildDepth(partition: PartitionId): number | undefined;
   /** Called when a child that waits for this twin may no longer have to. */
   openWaitingChildren(): void;
 }
@@ -141,15 +136,9 @@ export class Twin {
   mayBecome(child: PartitionId): boolean {
     const copy = this.#copy;
     if (copy?.child !== child) return false;
-    if (copy.isComplete || copy.begin === FORK_AGAIN) return true;
+    if (copy.isComplete) return true;
     this.drop();
     return false;
-  }
-
-  /** Starts a twin that replaces a child of which no copy is left (L19). */
-  forkAgain(child: PartitionId): void {
-    this.#start(child, FORK_AGAIN);
-    this.advance();
   }
 
   /** Adds a mutation of the parent to `batch` once more, for the twin (L1). */
@@ -165,11 +154,8 @@ export class Twin {
   rangeChanged(before: PartitionRange, entry: Applied, batch: Mutation[]): void {
     const copy = this.#copy;
     if (copy === undefined || copy.sealedAt !== undefined) return;
-    const { depth, begin, isForced, sweep } = this.#parent.range;
-    // The parent should hold back its sweep during this copy. If it has swept anyway, give up, or the child would hold only
-    // the parent's rows and never delete them (L19).
-    const isTooLate = copy.begin === FORK_AGAIN && sweep === "done";
-    if (depth === before.depth && begin === copy.begin && !isTooLate) return;
+    const { depth, begin, isForced } = this.#parent.range;
+    if (depth === before.depth && begin === copy.begin) return;
     if (depth > before.depth && !isForced && this.isReadyFor(before.begin)) {
       copy.sealedAt = { index: entry.index, ballot: entry.ballot };
       batch.push(markOf(copy));
@@ -220,15 +206,13 @@ export class Twin {
         if (visibleIndex < copy.sealedAt.index) return;
         await this.#promote(copy, copy.sealedAt);
       } else if (copy.left?.length !== 0 && !copy.isComplete) {
-        const step = () => this.#paused(copy, () => this.#copyRows(copy));
-        // A lost child serves nobody until it is forked again.
-        if (!(await (copy.begin === FORK_AGAIN ? step() : background.step("split", step, signal)))) return;
+        if (!(await background.step("split", () => this.#copyStep(copy), signal))) return;
         // Wait outside of the pause. On a disk that reads faster than it writes, the rows would pile up in memory.
         await copy.filled;
       } else if (!copy.isComplete || visibleIndex - copy.operationsTo >= OPERATIONS_LAG_MAX) {
         await this.#copyOperations(copy, visibleIndex, background.pacer("split", signal));
         if (!copy.isComplete) await this.#complete(copy);
-      } else if (copy.begin !== FORK_AGAIN || !(await this.#paused(copy, () => this.#sealHere(copy)))) {
+      } else {
         return;
       }
     }
@@ -258,24 +242,27 @@ export class Twin {
   }
 
   /**
-   * Runs `work` while the parent applies nothing, so that a copied row cannot overwrite a later change (L2). `work` reads, and
-   * returns what is to be done with the result. Resolves to false if the parent cannot pause now.
+   * Copies some rows while the parent applies nothing, so that a copied row cannot overwrite a later change (L2). Resolves to
+   * false if the parent cannot pause now.
    */
-  async #paused(copy: Copy, work: () => Promise<() => void>): Promise<boolean> {
+  async #copyStep(copy: Copy): Promise<boolean> {
     if (!this.#isCurrent(copy)) return true;
     const pause = (this.#pause = this.#parent.pauseAt(this.#parent.appliedIndex));
     try {
       if (pause === undefined || !(await pause.reached)) return false;
-      const finish = await work();
-      if (!pause.ended && this.#isCurrent(copy)) finish();
+      const { rows, bytes, left } = await this.#nextRows(copy);
+      if (pause.ended || !this.#isCurrent(copy)) return true;
+      copy.bytes += bytes;
+      copy.left = left;
+      copy.filled = this.#context.store.fill(copy.family, rows).catch(this.#context.fail);
       return true;
     } finally {
       pause?.end();
     }
   }
 
-  async #copyRows(copy: Copy): Promise<() => void> {
-    const { store, fail } = this.#context;
+  async #nextRows(copy: Copy): Promise<{ rows: Row[]; bytes: number; left: Keys[] }> {
+    const { store } = this.#context;
     const left = [...(copy.left ?? (await this.#rangesWithRows()))];
     const rows: Row[] = [];
     let bytes = 0;
@@ -286,11 +273,7 @@ export class Twin {
       if (page.length < SCAN_ROWS) left.shift();
       else left[0] = { gte: keyAfter(page.at(-1)!.key), lt: left[0]!.lt };
     }
-    return () => {
-      copy.bytes += bytes;
-      copy.left = left;
-      copy.filled = store.fill(copy.family, rows).catch(fail);
-    };
+    return { rows, bytes, left };
   }
 
   /** Ends each range at its last row. Later rows reach the twin as effects, and the copy might never catch up with them. */
@@ -340,14 +323,6 @@ export class Twin {
     if (!this.#isCurrent(copy)) return;
     await this.#context.store.write([markOf({ ...copy, isComplete: true })], { sync: "always" });
     copy.isComplete = true;
-  }
-
-  async #sealHere(copy: Copy): Promise<() => void> {
-    const applied = decodeApplied(await this.#context.store.get(this.#parent.family, APPLIED_KEY));
-    return () => {
-      copy.sealedAt = applied;
-      this.#write([markOf(copy)]);
-    };
   }
 
   /** Makes the twin a replica that has applied the seal. It promises the seal's ballot when it is opened (L10). */
@@ -430,8 +405,8 @@ function markOf(copy: TwinRecord & { readonly family: Family }): Mutation {
   return { family: copy.family, key: TWIN_KEY, value: encodeTwin(copy) };
 }
 
-/** Deletes everything but the promise, which a lost child that is forked again may have made (R1). */
-function emptying(family: Family): Mutation[] {
+/** Deletes everything but the promise, which a lost child that starts empty may have made (R1). */
+export function emptying(family: Family): Mutation[] {
   return [
     { family, key: Uint8Array.of(0), end: PROMISE_KEY },
     { family, key: APPLIED_KEY, end: Uint8Array.of(0xff) },

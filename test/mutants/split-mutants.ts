@@ -167,42 +167,27 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     "L19",
-    "a child that is forked again takes its parent's prepares for its own",
+    "a recovery does not name a child that the topology lacks",
+    patch("cluster/topology/recovery-view.ts", ", ...unrecorded]", "]"),
+  ),
+  mutant(
+    "L19",
+    "a recovery overlooks a seal that is not applied yet",
     patch(
-      "database/replica/transaction-participant.ts",
-      "return range.depth > 0 &&",
-      "return range.depth < 0 &&",
+      "replication/partition/applied-state.ts",
+      "Math.max(log.baseIndex, this.#appliedIndex)",
+      "Infinity",
     ),
   ),
   mutant(
     "L19",
-    "a parent applies its sweep before its child is forked again",
-    patch("replication/partition/applied-state.ts", "sweepAt === -1", "true"),
+    "a lost child keeps waiting for its transfer",
+    patch("replication/open-replicas.ts", 'await store.write(emptying(family), { sync: "always" });'),
   ),
   mutant(
     "L19",
-    "a child is forked again from a parent that has finished its sweep",
-    patch(TWIN, " && !isTooLate"),
-  ),
-  mutant(
-    "L19",
-    "a parent moves away before its child is forked again",
-    patch("cluster/changes/move-schedule.ts", " || forkable.get(survivor)?.includes(child) === true"),
-  ),
-  mutant(
-    "L19",
-    "a parent moves away before its child's survivor has reported",
-    patch("cluster/changes/move-schedule.ts", "!hasReported || "),
-  ),
-  mutant(
-    "L19",
-    "a child is forked again on another node than its parent's",
-    patch("cluster/changes/unsafe-recovery.ts", "copies[0]?.lastIndex !== 0", "true"),
-  ),
-  mutant(
-    "L19",
-    "a child that is forked again keeps the rows of deleted tables",
-    patch("database/jobs/split-sweeper.ts", "?.position.recoveryEpoch !== 0", " === undefined"),
+    "a recovery takes a child without a log for a copy",
+    patch("cluster/changes/unsafe-recovery.ts", "lastIndex > 0 ||", "lastIndex >= 0 ||"),
   ),
   mutant(
     "L20",

@@ -244,6 +244,7 @@ test("the largest allowed topology fits in one message, and so does a progress r
     epochBound: big,
     system: copy,
     copies: new Map(all.map((partition) => [partition, copy])),
+    lastChild: 16_383,
     leftovers: all,
   };
   for (const bytes of [

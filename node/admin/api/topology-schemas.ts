@@ -200,7 +200,7 @@ export const recoveryPlan = planHeader.extend({
   partitions: z
     .array(recoveredGroup.extend({ partition: count }))
     .describe("Partitions that lost their majority."),
-  emptied: partitionIds.describe("Partitions without a complete copy: they restart empty."),
+  emptied: partitionIds.describe("Partitions without a complete copy: expect all their items to be lost."),
   stuck: partitionIds.describe(
     "Partitions without a complete copy that no survivor has room for. They stay unavailable.",
   ),

@@ -38,7 +38,6 @@ function stepsFrom(topology: Topology): Topology[] {
       matched: each(partitions, all),
       opened: each(partitions, Infinity),
       votersSettled: true,
-      forkable: new Map(),
       reachable: all,
     },
     { total: 99, perSource: 99, perTarget: 99 },

@@ -22,7 +22,6 @@ class Cluster {
   readonly persisted = new Map<string, number[]>();
   readonly matched = new Map<number, Set<string>>();
   readonly opened = new Map<number, number>();
-  readonly forkable = new Map<string, number[]>();
   readonly reachable = new Set<string>();
   votersSettled = true;
   /** Each partition's configuration history. */
@@ -303,31 +302,3 @@ describe("two disjoint majorities of one partition (split brain) during replica 
     ).toBe(true);
   });
 });
-
-test.each(["learners", "joint"] as const)(
-  "a parent's move pauses in phase %s until its lost child has been forked again (L19)",
-  (phase) => {
-    const split = changed(
-      topologyOf(["a", "b", "c", "d"]),
-      { kind: "startSplit" },
-      { kind: "openSplits", openTo: 9 },
-      { kind: "recordSeal", child: 8, sealedAtMs: 1 },
-    );
-    const next = ["a", "b", "d"];
-    const partitions = split.partitions
-      .with(0, { ...split.partitions[0]!, replicas: ["a", "b", "c"], phase, next, target: next })
-      .with(8, { ...split.partitions[8]!, replicas: ["c"], recoveredAt: 1 });
-    const cluster = new Cluster({ ...split, partitions });
-    cluster.settle();
-    expect(cluster.schedule().changes).toMatchObject([{ partition: 0 }]);
-
-    const waiting = [{ partition: 0, reason: "waiting for c to rebuild partition 8 from it" }];
-    cluster.forkable.set("c", [8]);
-    expect(cluster.schedule()).toMatchObject({ changes: [], waiting });
-
-    // A node that has just taken over the scheduling has no report from c yet.
-    cluster.forkable.clear();
-    cluster.persisted.delete("c");
-    expect(cluster.schedule()).toMatchObject({ changes: [], waiting });
-  },
-);

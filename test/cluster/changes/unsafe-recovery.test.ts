@@ -37,7 +37,15 @@ function survivor(
   for (const [partition, state] of Object.entries(more.copies ?? {})) copies.set(Number(partition), state);
   return [
     nodeId,
-    { topology, epochBound: topology.epoch, system: copy(3, 20), leftovers: [], ...more, copies },
+    {
+      topology,
+      epochBound: topology.epoch,
+      system: copy(3, 20),
+      lastChild: 0,
+      leftovers: [],
+      ...more,
+      copies,
+    },
   ];
 }
 
@@ -267,41 +275,34 @@ it("an unsafe recovery is refused if it would not help, or if a member is unreac
   expect(codeFor([blind], ["a", "b"])).toBe("lostMajority");
 });
 
-describe("with five replicas, a lost child (L19)", () => {
-  const replicas = ["a", "b", "c", "d", "e"];
-  const three = topologyOf(replicas);
-  const topology = changed(
-    { ...three, replicationFactor: 5, partitions: three.partitions.map((one) => ({ ...one, replicas })) },
+describe("an unsafe recovery during a split (L19)", () => {
+  const open = changed(
+    topologyOf(["a", "b", "c"]),
     { kind: "startSplit" },
-    { kind: "openSplits", openTo: 9 },
-    { kind: "recordSeal", child: 8, sealedAtMs: 1 },
+    { kind: "openSplits", openTo: 10 },
   );
+  const sealed = changed(open, { kind: "recordSeal", child: 8, sealedAtMs: 1 });
+  const viewOf = (state: [string, SurvivorState]) => recoveryView(planned([state], ["a", "b"]));
 
-  it.each(["d", "e"])("is forked again on %s if that node has the parent's best copy", (best) => {
-    const states = ["d", "e"].map((node) =>
-      survivor(topology, node, { copies: { 0: copy(2, node === best ? 11 : 10), 8: copy(0, 0) } }),
-    );
-    const { partitions } = planned(states, ["a", "b", "c"]);
-    expect([partitions[0]!.survivor, partitions[8]!.survivor]).toEqual([best, best]);
+  it("names no partition as lost if the survivor has both halves, or has not sealed", () => {
+    expect(viewOf(survivor(sealed, "c", { lastChild: 8 })).emptied).toEqual([]);
   });
 
-  it("is forked again on a node that has not heard of it yet, and the plan warns of missing items", () => {
-    const unaware = survivor(three, "d", { copies: { 0: copy(2, 11) } });
-    const lagging = survivor(topology, "e", { copies: { 0: copy(2, 10), 8: copy(0, 0) } });
-    const copies = new Map([[0, copy(2, 11)]]);
-    const plan = planned([[unaware[0], { ...unaware[1], copies }], lagging], ["a", "b", "c"]);
-    expect(plan.partitions[8]).toMatchObject({ partition: 8, survivor: "d" });
-    expect(recoveryView(plan).warnings.join()).toContain("The survivors have no log of partitions 8.");
+  it.each([
+    ["waits for its first transfer", copy(0, 0, { complete: false })],
+    ["runs release 0.2.0, and offers to make it from the parent", copy(0, 0)],
+  ])("names a child as lost, and restarts it on the survivor, if that %s", (_, child) => {
+    const state = survivor(sealed, "c", { copies: { 8: child } });
+    expect(planned([state], ["a", "b"]).emptied).toEqual([{ partition: 8, survivor: "c" }]);
+    expect(viewOf(state).confirmation).toContain("so are all items of the partitions 8");
   });
 
-  it("is reported as having no copy if the parent's best copy has begun its sweep", () => {
-    const swept = survivor(topology, "d", { copies: { 0: copy(2, 11), 8: copy(0, 0, { complete: false }) } });
-    const lagging = survivor(topology, "e", { copies: { 0: copy(2, 10), 8: copy(0, 0) } });
-    expect(planned([swept, lagging], ["a", "b", "c"]).stuck).toEqual([8]);
-    // The operator can give up the parent's last writes instead.
-    expect(planned([lagging], ["a", "b", "c", "d"]).partitions[8]).toMatchObject({
-      partition: 8,
-      survivor: "e",
-    });
+  it("does not delete an incomplete copy of a child that was once complete", () => {
+    const state = survivor(sealed, "c", { copies: { 8: copy(2, 10, { complete: false }) } });
+    expect(viewOf(state)).toMatchObject({ emptied: [], stuck: [8] });
+  });
+
+  it("names every child that the topology lacks, up to the last one that a log has sealed", () => {
+    expect(viewOf(survivor(open, "c", { lastChild: 9 })).emptied).toEqual([8, 9]);
   });
 });

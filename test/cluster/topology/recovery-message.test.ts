@@ -25,6 +25,7 @@ const messages: RecoveryMessage[] = [
       epochBound: 4,
       system: { ...copy, lastBallot: { round: 0, nodeId: "", boot: 0 }, lastIndex: 0, commitIndex: 0 },
       copies: new Map([[5, { ...copy, complete: false }]]),
+      lastChild: 9,
       leftovers: [7],
     },
   },

@@ -1,12 +1,9 @@
 /**
- * Scripted unsafe recoveries right after a split (L19). One node loses its twin at the seal and gets no transfer. The other two
- * are then destroyed, so the child must be forked again from that node's copy of the parent. All times are virtual.
+ * Scripted unsafe recoveries right after a seal (L19). One node of three survives, in various stages of the split. The child must
+ * keep all its items, or the plan must have named it as lost. All times are virtual.
  */
-import { beforeEach, expect, it, vi } from "vitest";
-import { RecordKind } from "../../../core/record-kind.js";
-import { SplitSweeper } from "../../../database/jobs/split-sweeper.js";
-import { tableIdOfItemKey } from "../../../database/records/record-key.js";
-import { SCAN_GUARDS } from "../../../database/records/scan-guards.js";
+import { beforeEach, expect, it } from "vitest";
+import { SYSTEM_PARTITION } from "../../../core/ids.js";
 import { decodeEntry } from "../../../replication/consensus/entry.js";
 import { decodeRange, isRangeKey } from "../../../replication/log/range-record.js";
 import type { LogEntry } from "../../../replication/messages.js";
@@ -14,9 +11,9 @@ import { tableRequest } from "../../support/tables.js";
 import { startCluster, type SimulatedCluster } from "../cluster.js";
 import type { SimulatedNode } from "../node.js";
 
-/** Enough for a sweep of several entries, and a copy of several steps. */
+/** Enough for a transfer of several chunks. */
 const ITEM_COUNT = 60;
-const VALUE = { S: "x".repeat(10_000) };
+const VALUE = { S: "x".repeat(50_000) };
 
 let cluster: SimulatedCluster;
 let survivor: SimulatedNode;
@@ -25,32 +22,39 @@ let victims: SimulatedNode[];
 const run = <T>(work: Promise<T>): Promise<T> => cluster.world.within(200_000, work);
 const until = (what: string, isDone: () => boolean) => run(cluster.until(what, isDone));
 
-async function fill(TableName: string): Promise<void> {
-  await run(cluster.createTable(tableRequest(TableName, "pk:S")));
-  for (let i = 0; i < ITEM_COUNT; i++)
-    await run(cluster.insist("PutItem", { TableName, Item: { pk: { S: `k${i}` }, v: VALUE } }));
-}
-
 function isSeal({ bytes }: LogEntry): boolean {
   const entry = decodeEntry(bytes);
   const effects = entry.kind === "write" ? entry.effects : [];
   return effects.some(({ key, value }) => isRangeKey(key) && decodeRange(value).sweep === "due");
 }
 
-/** Splits the partition. The survivor gets all of the parent's log, but learns of commits only up to `pastSeal` entries after the seal. */
-async function split(pastSeal: number): Promise<void> {
-  let commitIndex = Infinity;
+interface Stage {
+  /** The last entry of the parent's log that the survivor gets, and the last that it knows to be committed, counted from the seal. */
+  readonly gets: number;
+  readonly commits: number;
+  readonly keepsTwin: boolean;
+  /** Whether the survivor learns that the topology lists the child. */
+  readonly hearsOfChild: boolean;
+}
+
+/** Splits the partition, and waits until the other two nodes have deleted the child's rows from it. No transfer gets past its first chunk. */
+async function split({ gets, commits, keepsTwin, hearsOfChild }: Stage): Promise<void> {
+  let sealIndex = Infinity;
+  let chunks = 0;
   cluster.network.intercept = ({ from, to, message }) => {
     if (to !== survivor.name) return false;
-    if (message.kind === "transferChunk") return true;
-    if (!("partition" in message) || message.partition !== 0) return false;
-    if (message.kind !== "accept") return commitIndex < Infinity;
+    if (message.kind === "transferChunk") return chunks++ > 0;
+    const partition = "partition" in message ? message.partition : SYSTEM_PARTITION;
+    if (partition !== 0) return sealIndex < Infinity && !hearsOfChild;
+    if (message.kind !== "accept") return sealIndex < Infinity;
     const seal = message.entries.find(isSeal);
-    if (seal !== undefined) {
-      commitIndex = seal.index + pastSeal;
+    if (seal !== undefined) sealIndex = seal.index;
+    if (seal !== undefined && !keepsTwin) {
       survivor.lacksRoom = true;
       survivor.driver.replicaOf(0)!.twin.drop();
     }
+    if (message.entries.some(({ index }) => index > sealIndex + gets)) return true;
+    const commitIndex = sealIndex + commits;
     if (message.commitIndex <= commitIndex) return false;
     cluster.network.deliverLater({ from, to, message: { ...message, commitIndex } }, 0.5);
     return true;
@@ -58,83 +62,68 @@ async function split(pastSeal: number): Promise<void> {
   await run(
     survivor.call(({ services, topology }) => services.admin.startSplit(topology.epoch, () => undefined)),
   );
-  await until("the child exists", () => survivor.topology.partitionCount === 2);
+  await until("the others have swept", () => {
+    const { depth, sweep } = victims[0]!.driver.replicaOf(0)!.range;
+    return depth === 1 && sweep === "done";
+  });
 }
 
-async function recover(): Promise<void> {
+/** Resolves to the partitions that the plan has named as lost. */
+async function recover(): Promise<readonly number[]> {
   for (const victim of victims) {
     victim.crash({ powerCut: true });
     victim.isGone = true;
   }
-  cluster.network.intercept = undefined;
   await cluster.world.run(cluster.world.nowMs + 60_000);
-  expect(survivor.driver.forkable()).toEqual([1]);
-  // The copy must take longer than the parent needs to commit its log.
-  survivor.disk.readMs = 200;
+  cluster.network.intercept = undefined;
   const lost = victims.map(({ nodeId }) => nodeId);
-  void survivor.call(async ({ services: { admin } }) => {
-    const plan = await admin.planRecovery(lost);
-    if ("planId" in plan) await admin.commitRecovery(lost, plan);
-  });
-  await until("the recovery takes effect", () => survivor.topology.lineage !== undefined);
+  const plan = await run(survivor.call(({ services }) => services.admin.planRecovery(lost)));
+  if (plan === undefined || !("planId" in plan)) throw new Error(JSON.stringify(plan));
+  await run(survivor.call(({ services }) => services.admin.commitRecovery(lost, plan)));
+  const isSplit = (): boolean => survivor.driver.replicaOf(1)?.range.sweep === "done";
+  await until("the split ends", () => cluster.isSettled && isSplit());
+  return plan.emptied;
 }
 
-/** Waits for both sweeps, and checks that the survivor has each item of "Kept" once, and no other. */
-async function expectOnlyKeptItems(): Promise<void> {
-  await until("the cluster settles", () => cluster.isSettled && survivor.driver.replicaOf(1) !== undefined);
-  const rows = [0, 1]
-    .flatMap((partition) => survivor.disk.rowsOfKind(partition, RecordKind.item))
-    .filter(({ key }) => !SCAN_GUARDS.some((guard) => Buffer.compare(guard.key, key) === 0));
-  expect(rows.length).toBe(ITEM_COUNT);
-  expect(rows.every(({ key }) => tableIdOfItemKey(key) === survivor.tables.usable("Kept").id)).toBe(true);
-  const scan = { TableName: "Kept", Select: "COUNT", ConsistentRead: true };
-  expect(await run(cluster.insist("Scan", scan))).toMatchObject({ Count: ITEM_COUNT });
+async function countItems(ExclusiveStartKey?: object): Promise<number> {
+  const scan = { TableName: "Items", Select: "COUNT", ConsistentRead: true, ExclusiveStartKey };
+  const page = await run(cluster.insist<{ Count: number; LastEvaluatedKey?: object }>("Scan", scan));
+  return page.Count + (page.LastEvaluatedKey === undefined ? 0 : await countItems(page.LastEvaluatedKey));
+}
+
+async function putItems(): Promise<void> {
+  for (let i = 0; i < ITEM_COUNT; i++)
+    await run(cluster.insist("PutItem", { TableName: "Items", Item: { pk: { S: `k${i}` }, v: VALUE } }));
 }
 
 beforeEach(async () => {
   cluster = await startCluster({ nodeCount: 3, partitionCount: 1 });
-  await fill("Kept");
+  await run(cluster.createTable(tableRequest("Items", "pk:S")));
+  await putItems();
   const { onDuty } = cluster.nodes[0]!.services.topology;
   survivor = cluster.nodes.findLast((node) => node.nodeId !== onDuty && node !== cluster.leaderOf(0))!;
   victims = cluster.nodes.filter((node) => node !== survivor);
 });
 
-it.each([
-  ["the sweep", 0, false],
-  ["the seal and the sweep", -1, false],
-  ["the sweep, and restarts during the copy", 0, true],
-])(
-  "a lost child gets all its items back if its parent has yet to apply %s",
-  async (_, pastSeal, restarts) => {
-    await split(pastSeal);
-    await until("the others have swept", () => victims[0]!.driver.replicaOf(0)!.range.sweep === "done");
-    await recover();
-    if (restarts) {
-      const { consensus } = survivor.driver.replicaOf(0)!;
-      await until("the sweep is committed", () => consensus.commitIndex === consensus.lastIndex);
-      expect(survivor.driver.forkable()).toEqual([1]);
-      survivor.crash({ powerCut: true });
-      void survivor.start();
-    }
-    await expectOnlyKeptItems();
-  },
-);
+const ALL = { gets: Infinity, commits: Infinity, keepsTwin: true, hearsOfChild: true };
 
-it.each([
-  ["has deleted its own", Infinity],
-  ["has not applied the deletion", 0],
-])(
-  "a child that is forked again drops the items of a deleted table if its parent %s",
-  async (_, pastSeal) => {
-    await fill("Deleted");
-    // Keep the parent from sweeping the child's rows.
-    const find = vi.spyOn(SplitSweeper.prototype, "find").mockReturnValue([]);
-    await split(pastSeal);
-    await run(victims[0]!.send("DeleteTable", { TableName: "Deleted" }));
-    const { tables } = survivor;
-    await until("the table is gone", () => tables.all().length === 1 && tables.deleted().length === 0);
-    await recover();
-    find.mockRestore();
-    await expectOnlyKeptItems();
-  },
-);
+it.each<[string, Partial<Stage>, { named: number[]; isLost: boolean }]>([
+  ["has the child", {}, { named: [], isLost: false }],
+  ["has the child, but not its topology", { hearsOfChild: false }, { named: [1], isLost: false }],
+  ["has yet to apply the seal", { commits: -1 }, { named: [1], isLost: false }],
+  ["has missed the seal", { gets: -1, commits: -1 }, { named: [1], isLost: true }],
+  ["has lost its twin, and is being sent the child", { keepsTwin: false }, { named: [1], isLost: true }],
+  [
+    "has lost its twin, and has only an unapplied seal to tell it of the child",
+    { commits: -1, keepsTwin: false, hearsOfChild: false },
+    { named: [1], isLost: true },
+  ],
+])("no item is lost without a warning if the survivor %s", async (_, stage, expected) => {
+  await split({ ...ALL, ...stage });
+  const named = await recover();
+  const count = await countItems();
+  expect({ named, isLost: count < ITEM_COUNT }).toEqual(expected);
+  expect(count).toBeGreaterThan(0);
+  await putItems();
+  expect(await countItems()).toBe(ITEM_COUNT);
+});
