@@ -133,16 +133,6 @@ export function lastRecoveryOf({ lineage }: Topology): Epoch {
   return lineage?.epoch ?? 0;
 }
 
-/**
- * Whether replacing `current` with `other` would go back to an older lineage and lift a fence (R33). Comparing epochs is
- * not enough, because the old lineage may have continued on nodes that missed the recovery.
- */
-export function undoesRecovery(current: Topology, other: Topology): boolean {
-  if (lastRecoveryOf(other) >= lastRecoveryOf(current)) return false;
-  const fenced = new Set(other.fenced);
-  return current.fenced.some((storeId) => !fenced.has(storeId));
-}
-
 /** Limits on a topology's contents, checked by transitions and when decoding. */
 export const TOPOLOGY_LIMITS = {
   members: 1_000,

@@ -34,7 +34,7 @@ export type RecoveryChange =
       readonly lost: readonly NodeId[];
     };
 
-/** Applies the change and returns the new topology. Only `beginLineage` modifies the epoch. */
+/** Applies the change and returns the new topology. Only `beginLineage` modifies its epoch. */
 export function changeByRecovery(topology: Topology, change: RecoveryChange): Topology | Refused {
   switch (change.kind) {
     case "recoverPartition": {
@@ -53,9 +53,17 @@ export function changeByRecovery(topology: Topology, change: RecoveryChange): To
       return { ...topology, voters: [change.nodeId], votersEpoch: topology.votersEpoch + 1 };
     case "beginLineage": {
       const { id, epochMin, lost } = change;
-      // Store one less than the new epoch, because `applyChanges` increments it after the last change.
       const epoch = Math.max(topology.epoch + 1, epochMin);
-      return { ...topology, epoch: epoch - 1, lineage: { id, epoch, lost } };
+      // A survivor may yet adopt a skipped topology. Each of those raises a configuration's epoch by at most one, so pass them all (R31).
+      const raise = 2 * (epoch - topology.epoch - 1);
+      return {
+        ...topology,
+        // `applyChanges` increments the epoch after the last change.
+        epoch: epoch - 1,
+        votersEpoch: topology.votersEpoch + raise,
+        partitions: topology.partitions.map((one) => ({ ...one, epoch: one.epoch + raise })),
+        lineage: { id, epoch, lost },
+      };
     }
   }
 }

@@ -24,11 +24,12 @@ import { parentOf } from "../../core/partition-map.js";
 import { configurationOf, isQuorum, systemConfigurationOf } from "../../ring/configuration.js";
 import { planMoves } from "./move-plan.js";
 import { refused, type Refused } from "./refusal.js";
+import { continues } from "./topology-judge.js";
 import { applyChanges, type MoveTarget, type TopologyChange } from "./topology-change.js";
 import {
+  lastRecoveryOf,
   memberOf,
   takesPart,
-  undoesRecovery,
   type PartitionConfiguration,
   type Topology,
   type TopologyMember,
@@ -108,7 +109,7 @@ export function planRecovery(
 ): RecoveryPlan | Refused {
   const topology = newestOf(states);
   if (topology === undefined) return refused("tooFewMembers", "no survivor has reported its copies");
-  const diverged = refuseIfDiverged(states);
+  const diverged = refuseIfDiverged(states, topology);
   if (diverged !== undefined) return diverged;
   const isLost = (nodeId: NodeId): boolean => lost.includes(nodeId);
   const nonMember = lost.find((nodeId) => memberOf(topology, nodeId) === undefined);
@@ -220,10 +221,7 @@ export function recoveryOf(plan: RecoveryPlan, id: string): TopologyChange[] {
   ];
 }
 
-/**
- * Returns the newest topology among the survivors. Two survivors never have different topologies with the same epoch
- * (R29).
- */
+/** Returns the topology with the highest epoch among the survivors. */
 export function newestOf(states: ReadonlyMap<NodeId, SurvivorState>): Topology | undefined {
   let newest: Topology | undefined;
   for (const { topology } of states.values())
@@ -231,20 +229,18 @@ export function newestOf(states: ReadonlyMap<NodeId, SurvivorState>): Topology |
   return newest;
 }
 
-/** A plan based on the old lineage would discard what has been written since the last recovery. */
-function refuseIfDiverged(states: ReadonlyMap<NodeId, SurvivorState>): Refused | undefined {
-  for (const { topology: recovered } of states.values()) {
-    for (const [nodeId, { topology }] of states) {
-      // A node with a lower epoch will accept the recovered topology.
-      if (topology.epoch < recovered.epoch || !undoesRecovery(recovered, topology)) continue;
-      const member = memberOf(topology, nodeId);
-      return refused(
-        "wrongState",
-        `${member ? nameOf(member) : nodeId} missed an earlier recovery and cannot catch up: stop it and declare it lost too`,
-      );
-    }
-  }
-  return undefined;
+/** Every survivor must be able to adopt the result. And a plan based on the old lineage would discard the last recovery. */
+function refuseIfDiverged(states: ReadonlyMap<NodeId, SurvivorState>, newest: Topology): Refused | undefined {
+  const all = [...states].map(([nodeId, { topology }]) => ({ nodeId, topology }));
+  const other = all.find(({ topology }) => !continues(topology, newest));
+  if (other === undefined) return undefined;
+  const isNewestOld = lastRecoveryOf(newest) < lastRecoveryOf(other.topology);
+  const { nodeId, topology } = isNewestOld ? all.find((one) => one.topology === newest)! : other;
+  const member = memberOf(topology, nodeId);
+  return refused(
+    "wrongState",
+    `${member ? nameOf(member) : nodeId} missed an earlier recovery and cannot catch up: stop it and declare it lost too`,
+  );
 }
 
 type Copy = Omit<RecoveredGroup, "lost">;

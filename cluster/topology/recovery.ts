@@ -10,7 +10,7 @@
  * Two operators must not be able to create different topologies with the same epoch. To prevent this, each attempt
  * needs the state of every survivor, and a survivor accepts a topology only from the attempt that most recently asked
  * for its state. A later attempt therefore either sees the earlier attempt's topology or stops it from being installed.
- * A survivor keeps the attempt's id in memory only, so restarting it cancels that attempt.
+ * (Only a node that is declared lost, and still runs, can break that.) A survivor keeps the attempt's id in memory only, so restarting it cancels that attempt.
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
@@ -123,7 +123,7 @@ export class Recovery {
     const attempt = this.#attempt?.id === id ? this.#attempt : undefined;
     switch (message.kind) {
       case "ask":
-        this.#promise(id);
+        this.#promisedTo = id;
         return this.#send(from, { kind: "state", id, state: this.#state() });
       case "state":
         attempt?.states.set(from, message.state);
@@ -137,11 +137,6 @@ export class Recovery {
         attempt?.replies.set(from, message.refusal);
         return attempt?.onReply();
     }
-  }
-
-  #promise(attemptId: string): void {
-    this.#promisedTo = attemptId;
-    this.#options.topology.expectRecovery();
   }
 
   /** Collects the state of all survivors and makes a plan from it. */
@@ -171,7 +166,7 @@ export class Recovery {
       onReply: () => undefined,
     };
     this.#attempt = attempt;
-    this.#promise(attempt.id);
+    this.#promisedTo = attempt.id;
     const others = members.map(({ nodeId }) => nodeId).filter((id) => id !== self);
     const survivors = others.filter((id) => !lost.some(({ nodeId }) => nodeId === id));
     for (const to of survivors) if (transport.isLinked(to)) this.#send(to, { kind: "ask", id: attempt.id });

@@ -1,14 +1,14 @@
 /**
- * Holds a node's current topology. It accepts newer topologies from any source, since they are already committed,
- * persists each one before anything acts on it, and then reconfigures replication. Topologies are applied one at a
+ * Holds a node's current topology. It persists each new one before anything acts on it, and
+ * then reconfigures replication. Topologies are applied one at a
  * time, and superseded ones are skipped. Skipping is safe because a node with the later topology rejects all older
  * epochs anyway (R29, R30).
  */
-import type { Epoch, NodeId } from "../../core/ids.js";
+import type { NodeId } from "../../core/ids.js";
 import { depthOf } from "../../core/partition-map.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import { configurationOf, systemConfigurationOf, type Configuration } from "../../ring/configuration.js";
-import { memberOf, undoesRecovery, type Topology } from "../../ring/topology.js";
+import { memberOf, type Topology } from "../../ring/topology.js";
 import type { Store } from "../../storage/store.js";
 import { storeTopology } from "./topology-record.js";
 import type { NodeVersions } from "./upgrade.js";
@@ -24,7 +24,6 @@ export interface TopologyApplierOptions {
   readonly growStore: (partitionCount: number) => Promise<void>;
   /** Called once a newer topology is persisted and active. */
   readonly onChange: (topology: Topology, before: Topology) => void;
-  readonly log: (what: object, message: string) => void;
   readonly fail: (error: unknown) => void;
 }
 
@@ -40,10 +39,9 @@ export function configurationsOf(topology: Topology): Configuration[] {
 export class TopologyApplier {
   readonly #options: TopologyApplierOptions;
   #topology: Topology;
-  /** The newest topology that is waiting to be applied. */
-  #offered: Topology | undefined;
+  /** The newest topology that is waiting to be applied, or else the active one. */
   #newest: Topology;
-  #ignoredEpoch: Epoch = 0;
+  #isQueued = false;
   #work: Promise<void> = Promise.resolve();
   #isStopped = false;
 
@@ -58,14 +56,9 @@ export class TopologyApplier {
     return this.#topology;
   }
 
-  /** The newest topology offered so far, which may not be active yet. */
+  /** The newest topology adopted so far, which may not be active yet. */
   get newest(): Topology {
     return this.#newest;
-  }
-
-  /** The highest epoch offered so far, which may not be active yet. */
-  get newestEpoch(): Epoch {
-    return this.#newest.epoch;
   }
 
   /** Persists the topology that replication was started with. */
@@ -73,14 +66,11 @@ export class TopologyApplier {
     return storeTopology(this.#options.store, this.#topology);
   }
 
-  /** Queues a committed topology to be applied. Ignores it if it is not the newest so far, or would undo an unsafe recovery. */
-  offer(topology: Topology): void {
-    if (topology.clusterId !== this.#topology.clusterId || topology.epoch <= this.#newest.epoch) return;
-    if (undoesRecovery(this.#newest, topology)) return this.#logIgnored(topology);
-    const waiting = this.#offered !== undefined;
-    this.#offered = topology;
+  /** Queues a topology that `judgeTopology` has accepted. */
+  adopt(topology: Topology): void {
     this.#newest = topology;
-    if (!waiting) void this.run(() => this.#applyOffered());
+    if (!this.#isQueued) void this.run(() => this.#applyNewest());
+    this.#isQueued = true;
   }
 
   /** Ignores later topologies and tasks. Resolves when the queued ones have ended, so that the store can be closed. */
@@ -95,20 +85,11 @@ export class TopologyApplier {
     return this.#work;
   }
 
-  #logIgnored({ epoch }: Topology): void {
-    if (epoch <= this.#ignoredEpoch) return;
-    this.#ignoredEpoch = epoch;
-    this.#options.log(
-      { epoch, ownEpoch: this.newestEpoch },
-      "ignoring a topology that would undo a recovery",
-    );
-  }
-
-  async #applyOffered(): Promise<void> {
-    const topology = this.#offered!;
+  async #applyNewest(): Promise<void> {
+    const topology = this.#newest;
     const before = this.#topology;
     const { self, store, versions, replication, onChange } = this.#options;
-    this.#offered = undefined;
+    this.#isQueued = false;
     if (topology.clusterVersion > before.clusterVersion)
       await versions.recordVersion(topology.clusterVersion);
     // A node that has joined since the split began, or whose directory is older, has not had its turn.

@@ -23,6 +23,7 @@ import { isQuorum, majorityOf } from "../../ring/configuration.js";
 import { memberOf, takesPart, type Topology } from "../../ring/topology.js";
 import { StoreClosedError } from "../../storage/errors.js";
 import type { Store } from "../../storage/store.js";
+import { judgeTopology } from "../changes/topology-judge.js";
 import { checkFences, type FenceCheckOptions } from "./fence-check.js";
 import { JoinRequests, type JoinRequestsOptions } from "./join-requests.js";
 import { Moves } from "./moves.js";
@@ -50,8 +51,6 @@ const REPEAT_MS = 2_000;
 const COPIED_MS = 500;
 /** Minimum interval between messages sent to the same peer about an epoch mismatch. */
 const ASK_MS = 100;
-/** How long a node waits for an unsafe recovery's topology after reporting its state. A dry run never sends one. */
-const RECOVERY_MS = 60_000;
 
 export interface TopologyDriverOptions
   extends
@@ -76,7 +75,7 @@ export interface TopologyDriverOptions
   /**
    * Extra changes to commit to the system group along with the first topology recorded after an unsafe recovery (R33).
    */
-  readonly lineageChanges?: TopologyWriterOptions["lineageChanges"];
+  readonly lineageChanges: TopologyWriterOptions["lineageChanges"];
   /** Says why this node could not run with so many partitions, if it could not. */
   readonly obstacleToGrowth: (partitionCount: number) => string | undefined;
   /** Runs `work` after handing this node's leadership over, and lets it lead again afterwards. */
@@ -105,7 +104,8 @@ export class TopologyDriver {
   #fetched = { epoch: 0, atMs: -Infinity };
   /** The id of the last split for which this node was told to reopen its store. */
   #grownFor = 0;
-  #recoveryUntilMs = -Infinity;
+  /** The highest epoch that was logged as diverged. */
+  #divergedEpoch = 0;
   readonly #joinRequests: JoinRequests;
   readonly #reporting: Ticker;
   readonly #stops: (() => void)[] = [];
@@ -122,10 +122,13 @@ export class TopologyDriver {
       tickMs: REPORT_MS,
       tick: (nowMs) => this.#sendReport(nowMs),
     });
+    const leadsSystemGroup = (): boolean =>
+      replication.replicaOf(SYSTEM_PARTITION)?.consensus.isOpen ?? false;
     this.writer = new TopologyWriter({
       systemGroup,
+      leadsSystemGroup,
       known: () => this.#applier.topology,
-      lineageChanges: options.lineageChanges ?? (() => ({ changes: [], isLast: true })),
+      lineageChanges: options.lineageChanges,
       checkFences: (before, after) => checkFences(before, after, { ...options, ...this.context() }),
     });
     this.#joinRequests = new JoinRequests({
@@ -162,7 +165,7 @@ export class TopologyDriver {
       isReachable: (nodeId) => options.transport.isLinked(nodeId),
       report: () => this.#report(),
       onDuty: () => this.onDuty === self,
-      leadsSystemGroup: () => replication.replicaOf(SYSTEM_PARTITION)?.consensus.isOpen ?? false,
+      leadsSystemGroup,
       wakeSystemGroup: () => systemGroup.refresh(),
       sendDrop: (to, partitions) => {
         if (to === self) void this.#drop(partitions);
@@ -192,7 +195,7 @@ export class TopologyDriver {
   /** The highest epoch this node has seen, whether active, pending, or in its copy of the system group. */
   get newestEpoch(): Epoch {
     const recorded = this.#recorded?.epoch ?? 1;
-    return Math.max(this.#applier.newestEpoch, recorded);
+    return Math.max(this.#applier.newest.epoch, recorded);
   }
 
   /** The system group log index that `newestEpoch` reflects. It can lag the applied index while the disk is slow. */
@@ -215,13 +218,8 @@ export class TopologyDriver {
    * this node.
    */
   take(topology: Topology): Promise<void> {
-    this.#applier.offer(topology);
+    this.#offer(topology);
     return this.#applier.run(() => Promise.resolve());
-  }
-
-  /** Call when this node reports its state for an unsafe recovery. It then ignores non-members' topologies for a while. */
-  expectRecovery(): void {
-    this.#recoveryUntilMs = this.#options.clock.monotonicMs() + RECOVERY_MS;
   }
 
   /** See `PartitionRouter.sealedAtMs`. */
@@ -322,12 +320,10 @@ export class TopologyDriver {
   receive(from: NodeId, bytes: Uint8Array): void {
     const message = decodeTopologyMessage(bytes);
     if (message.kind === "join") return this.#joinRequests.receive(from, message);
+    if (message.kind === "document") return this.#offer(message.topology, from);
     if (memberOf(this.topology, from) !== undefined) return this.#handleMessage(from, message);
     // The sender is not a member, for example because it was removed and does not know yet.
-    if (message.kind !== "document") this.#send(from, { kind: "document", topology: this.topology });
-    else if (memberOf(message.topology, from) && this.#acceptsFromNonMember(message.topology))
-      this.#applier.offer(message.topology);
-    else if (message.topology.epoch > this.#applier.newestEpoch) this.#fetchFromMemberOf(message.topology);
+    this.#send(from, { kind: "document", topology: this.topology });
   }
 
   /**
@@ -348,19 +344,17 @@ export class TopologyDriver {
     const nowMs = this.#options.clock.monotonicMs();
     // All peers report a new epoch at about the same time, and one copy of the topology is enough.
     const isAsked = epoch <= this.#fetched.epoch && nowMs - this.#fetched.atMs < ASK_MS;
-    if (epoch <= this.#applier.newestEpoch || isAsked) return;
+    if (epoch <= this.#applier.newest.epoch || isAsked) return;
     this.#fetched = { epoch, atMs: nowMs };
     this.#send(peer, { kind: "fetch" });
   }
 
-  #handleMessage(from: NodeId, message: Exclude<TopologyMessage, { kind: "join" }>): void {
+  #handleMessage(from: NodeId, message: Exclude<TopologyMessage, { kind: "join" | "document" }>): void {
     switch (message.kind) {
       case "announce":
         return this.onPeerEpoch(from, message.epoch);
       case "fetch":
         return this.#send(from, { kind: "document", topology: this.topology });
-      case "document":
-        return this.#applier.offer(message.topology);
       case "report":
         this.onPeerEpoch(from, message.report.epoch);
         return this.moves.reported(from, message.report);
@@ -377,19 +371,26 @@ export class TopologyDriver {
     }
   }
 
-  /**
-   * Whether to accept a topology from a node that we do not know as a member (R29). That is needed if our store was
-   * rolled back to before the sender joined, or if the voters we know have left while we were away.
-   */
-  #acceptsFromNonMember({ lineage }: Topology): boolean {
-    const { mayBeOutdated, clock } = this.#options;
-    if (mayBeOutdated()) return true;
-    // An unsafe recovery cannot fence a node that the survivors never heard of. Do not let that node undo it (R33).
-    const own = this.topology;
-    const mayBeRecovering =
-      clock.monotonicMs() < this.#recoveryUntilMs || this.#applier.newestEpoch > own.epoch;
-    const mayHaveDiverged = own.lineage !== undefined && own.lineage.id !== lineage?.id;
-    return !mayBeRecovering && !mayHaveDiverged && this.withoutMajority().includes(SYSTEM_PARTITION);
+  /** Every topology that reaches a member comes through here. */
+  #offer(offered: Topology, sender?: NodeId): void {
+    const { mayBeOutdated, log } = this.#options;
+    const own = this.#applier.newest;
+    const standing = { mayBeOutdated: mayBeOutdated(), isReachable: this.context().isReachable };
+    switch (judgeTopology(own, offered, sender, standing)) {
+      case "adopt":
+        return this.#applier.adopt(offered);
+      case "fetch":
+        return this.#fetchFromMemberOf(offered);
+      case "ignore":
+        return;
+      case "diverged":
+        if (offered.epoch <= this.#divergedEpoch) return;
+        this.#divergedEpoch = offered.epoch;
+        log(
+          { epoch: offered.epoch, ownEpoch: own.epoch, peer: sender },
+          "ignoring a topology of another lineage",
+        );
+    }
   }
 
   /** In a large cluster, only voters gossip the newest epoch (S19), and all of them may have joined while this node was away. */
@@ -406,7 +407,7 @@ export class TopologyDriver {
   }
 
   #followRecord(): void {
-    if (this.#recorded !== undefined) this.#applier.offer(this.#recorded);
+    if (this.#recorded !== undefined) this.#offer(this.#recorded);
   }
 
   #changed(topology: Topology, before: Topology): void {

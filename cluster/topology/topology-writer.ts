@@ -6,7 +6,8 @@ import { CoveyError } from "../../core/errors.js";
 import type { SystemChange, SystemGroup } from "../../replication/system-group/system-group.js";
 import type { Refused } from "../changes/refusal.js";
 import { applyChanges, type ChangeOutcome, type TopologyChange } from "../changes/topology-change.js";
-import { undoesRecovery, type Topology } from "../../ring/topology.js";
+import { baseOfChange } from "../changes/topology-judge.js";
+import type { Topology } from "../../ring/topology.js";
 import { topologyRecordsIn, type TopologyRecords } from "./topology-record.js";
 
 /** Maximum number of writes for one change. Retries after a conflict and batches of `lineageChanges` both count. */
@@ -26,6 +27,7 @@ export interface TopologyWriterOptions {
   readonly systemGroup: SystemGroup;
   /** Returns the newest topology that this node has seen from any source. */
   readonly known: () => Topology;
+  readonly leadsSystemGroup: () => boolean;
   /**
    * Returns the next batch of other changes that the system group needs after an unsafe recovery. The last batch is committed
    * along with the first topology (R33).
@@ -43,18 +45,15 @@ export class TopologyWriter {
   }
 
   /**
-   * Commits the changes from `decide` as one new topology, or writes nothing if there are none. The exception is a
-   * topology that an unsafe recovery installed directly on the nodes, bypassing the system group. That topology is
-   * written to the group even if there are no changes.
+   * Commits the changes from `decide` as one new topology, or writes nothing if there are none. A topology that the
+   * system group lacks, as after an unsafe recovery, is written even then.
    *
    * Throws CoveyError ServiceUnavailable if the system group is unreachable, or InternalServerError if the outcome is
    * unknown. Retrying is safe, because a change that was already applied is refused.
-   *
-   * With `isAfterLoss`, the system group's record may be older than a topology that the nodes already have (R42).
    */
-  async change(decide: Decide, { isAfterLoss = false } = {}): Promise<ChangeOutcome> {
+  async change(decide: Decide): Promise<ChangeOutcome> {
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      const { topology, records, isRecorded } = await this.#newest(isAfterLoss);
+      const { topology, records, isRecorded } = await this.#newest();
       const decision = decide(topology);
       if ("kind" in decision) return decision;
       if (decision.length === 0 && isRecorded) return { kind: "changed", topology };
@@ -66,9 +65,9 @@ export class TopologyWriter {
         if (objection !== undefined) return objection;
       }
       const { systemGroup, lineageChanges } = this.#options;
-      const { changes, isLast } = isRecorded
-        ? { changes: [], isLast: true }
-        : lineageChanges(topology.lineage!.id);
+      const lineageId = topology.lineage?.id;
+      const isNewLineage = lineageId !== undefined && lineageId !== records.topology?.lineage?.id;
+      const { changes, isLast } = isNewLineage ? lineageChanges(lineageId) : { changes: [], isLast: true };
       const batch = isLast ? [...records.changesFor(outcome.topology), ...changes] : changes;
       if ((await systemGroup.compareAndSet(batch)) === undefined) await systemGroup.refresh();
       else if (isLast) return outcome;
@@ -84,47 +83,26 @@ export class TopologyWriter {
     await this.#options.systemGroup.refresh();
   }
 
-  async #newest(isAfterLoss: boolean): Promise<Found> {
-    const found = this.#find();
-    if (found !== undefined) return found;
-    await this.#options.systemGroup.refresh();
-    const newer = this.#find() ?? this.#beginningOfLineage();
-    if (newer !== undefined) return newer;
-    const records = topologyRecordsIn(this.#options.systemGroup);
-    if (isAfterLoss) return { topology: this.#options.known(), records, isRecorded: true };
-    throw new CoveyError("ServiceUnavailable", "this node's copy of the system group is behind; try again");
-  }
-
-  /**
-   * Returns the topology recorded in this node's copy of the system group, or undefined if the node has already seen a
-   * newer one. Throws CoveyError if this node ignores that topology, since a change to it would never take effect.
-   */
-  #find(): Found | undefined {
-    const records = topologyRecordsIn(this.#options.systemGroup);
-    const { topology } = records;
-    const known = this.#options.known();
-    // The initial topology (epoch 1) has no record.
-    if (topology === undefined)
-      return known.epoch === 1 ? { topology: known, records, isRecorded: true } : undefined;
-    if (topology.epoch < known.epoch) return undefined;
-    if (undoesRecovery(known, topology)) {
-      throw new CoveyError(
-        "ServiceUnavailable",
-        `the system group's topology (epoch ${topology.epoch}) would undo a recovery that this node has applied`,
-      );
+  /** Overrules the record only after a refresh, because this node's copy of the system group may merely be behind. */
+  async #newest(): Promise<Found> {
+    let found = this.#find();
+    if (found?.isRecorded !== true) {
+      await this.refresh();
+      found = this.#find();
     }
-    return { topology, records, isRecorded: true };
+    if (found !== undefined) return found;
+    throw new CoveyError(
+      "ServiceUnavailable",
+      "this node's topology and the system group's are of different lineages",
+    );
   }
 
-  /**
-   * Returns the known topology if an unsafe recovery installed it directly and the system group has not recorded it yet
-   * (R33). Call this only right after a refresh. If the group's record is still older at that point, nothing has been
-   * written since the recovery, so the known topology is the newest.
-   */
-  #beginningOfLineage(): Found | undefined {
-    const known = this.#options.known();
-    if (known.lineage?.epoch !== known.epoch) return undefined;
-    const records = topologyRecordsIn(this.#options.systemGroup);
-    return { topology: known, records, isRecorded: false };
+  #find(): Found | undefined {
+    const { systemGroup, known, leadsSystemGroup } = this.#options;
+    const [own, records] = [known(), topologyRecordsIn(systemGroup)];
+    // The initial topology (epoch 1) has no record.
+    if (records.topology === undefined) return { topology: own, records, isRecorded: own.epoch === 1 };
+    const topology = baseOfChange(own, records.topology, leadsSystemGroup());
+    return topology && { topology, records, isRecorded: topology === records.topology };
   }
 }

@@ -259,15 +259,12 @@ export class ClusterServices {
     if (!this.#isLossRecorded)
       await recordLoss(this.systemGroup, { epochMin, random: random.next(), skipsRevisions });
     this.#isLossRecorded = true;
-    const outcome = await this.topology.writer.change(
-      (topology) => [
-        ...partitionsOf(topology, directory.nodeId).map(
-          (partition) => ({ kind: "restartPositions", partition }) as const,
-        ),
-        { kind: "beginLineage", id: platform.newUuid(), epochMin: 0, lost: [directory.nodeId] },
-      ],
-      { isAfterLoss: true },
-    );
+    const outcome = await this.topology.writer.change((topology) => [
+      ...partitionsOf(topology, directory.nodeId).map(
+        (partition) => ({ kind: "restartPositions", partition }) as const,
+      ),
+      { kind: "beginLineage", id: platform.newUuid(), epochMin: 0, lost: [directory.nodeId] },
+    ]);
     if (outcome.kind === "changed") await this.topology.take(outcome.topology);
   }
 

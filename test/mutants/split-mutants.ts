@@ -25,11 +25,8 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
   mutant(
     "L2",
     "rows are copied while the parent applies entries",
-    patch(
-      TWIN,
-      "const step = () => this.#paused(copy, () => this.#copyRows(copy));",
-      "const step = () => this.#copyRows(copy).then((finish) => (this.#isCurrent(copy) && finish(), true));",
-    ),
+    patch(TWIN, "const { rows, bytes, left } = await", "pause.end();\nconst { rows, bytes, left } = await"),
+    patch(TWIN, "if (pause.ended || !this.#isCurrent(copy))", "if (!this.#isCurrent(copy))"),
   ),
   mutant(
     "L3",

@@ -8,6 +8,8 @@ const NODE = "replication/replication-driver.ts";
 const SCHEDULE = "cluster/changes/move-schedule.ts";
 const UPGRADE = "cluster/topology/upgrade.ts";
 const APPLIER = "cluster/topology/topology-applier.ts";
+const JUDGE = "cluster/changes/topology-judge.ts";
+const RECOVERY = "cluster/changes/recovery-change.ts";
 const TOPOLOGY = "cluster/topology/topology-driver.ts";
 
 const byUpgrade = caughtBy("upgrade");
@@ -186,19 +188,105 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     patch("cluster/changes/voters.ts", "majorityOf(voters.length - 1)", "0"),
   ),
   byTopology(
+    "R34",
+    "a node adopts the topology of another cluster",
+    patch(JUDGE, "offered.clusterId !== own.clusterId || "),
+  ),
+  byTopology(
     "R29",
-    "a node never accepts a topology from nodes that joined while it was away",
-    patch(TOPOLOGY, "this.withoutMajority().includes(SYSTEM_PARTITION)", "false"),
+    "a node adopts its own topology again",
+    patch(JUDGE, "offered.epoch <= own.epoch", "offered.epoch < own.epoch"),
   ),
   byTopology(
     "R33",
     "a node goes back to the old lineage if it has a higher epoch",
-    patch(APPLIER, "undoesRecovery(this.#newest, topology)", "false"),
+    patch(JUDGE, "!continues(own, offered)", "false"),
+  ),
+  byTopology(
+    "R33",
+    "a node adopts a topology that lifts a fence",
+    patch(JUDGE, "fenced.has(storeId)", "true"),
+  ),
+  byTopology(
+    "R33",
+    "a node that has gone on in the old lineage adopts the new one",
+    patch(JUDGE, "earlier.epoch < lastRecoveryOf(later)", "lastRecoveryOf(earlier) < lastRecoveryOf(later)"),
+  ),
+  byTopology(
+    "R33",
+    "a node goes back to an old lineage that has the same fences",
+    patch(
+      JUDGE,
+      "earlier.epoch < lastRecoveryOf(later)",
+      "earlier.epoch < later.epoch && (earlier.fenced.length > 0 || earlier.epoch < lastRecoveryOf(later))",
+    ),
+  ),
+  byTopology(
+    "R33",
+    "a node that has a lineage cannot catch up with a later one",
+    patch(JUDGE, ": earlier.epoch < last", ": earlier.lineage === undefined && earlier.epoch < last"),
+  ),
+  byTopology(
+    "R29",
+    "a change builds on an older topology of the same lineage",
+    patch(JUDGE, "earlier.epoch <= later.epoch", "true"),
+  ),
+  byTopology("R29", "a node does not believe its own log", patch(JUDGE, "sender === undefined || ")),
+  byTopology(
+    "R29",
+    "a node does not believe a member",
+    patch(JUDGE, " || memberOf(own, sender) !== undefined"),
+  ),
+  byTopology(
+    "R29",
+    "a node believes any node that is no member",
+    patch(JUDGE, "mayBeOutdated || isCutOff", "true"),
+  ),
+  byTopology(
+    "R29",
+    "a node never accepts a topology from nodes that joined while it was away",
+    patch(JUDGE, " || isCutOff"),
+  ),
+  byTopology(
+    "R29",
+    "a restored node never accepts a topology from nodes that joined since",
+    patch(JUDGE, "mayBeOutdated || isCutOff", "isCutOff"),
+  ),
+  byTopology(
+    "R29",
+    "a node does not ask its members for a topology that only others announce",
+    patch(JUDGE, '"adopt" : "fetch";', '"adopt" : "ignore";'),
+  ),
+  byTopology(
+    "R29",
+    "a change ignores a newer record",
+    patch(JUDGE, "if (continues(own, recorded)) return recorded;"),
   ),
   byTopology(
     "R33",
     "a topology change is based on the old lineage",
-    patch("cluster/topology/topology-writer.ts", "undoesRecovery(known, topology)", "false"),
+    patch(JUDGE, "continues(own, recorded)", "own.epoch <= recorded.epoch"),
+  ),
+  byTopology(
+    "R33",
+    "only the leader records a topology that the system group lacks",
+    patch(JUDGE, "continues(recorded, own) || "),
+  ),
+  byTopology("R33", "a record of the old lineage blocks all changes", patch(JUDGE, " || isLeader")),
+  byTopology(
+    "R33",
+    "a follower of the old lineage overwrites the record",
+    patch(JUDGE, "|| isLeader", "|| true"),
+  ),
+  byTopology(
+    "R31",
+    "a recovery reuses the epoch of the voters",
+    patch(RECOVERY, "topology.votersEpoch + raise", "topology.votersEpoch"),
+  ),
+  byTopology(
+    "R31",
+    "a recovery reuses the epoch of a partition",
+    patch(RECOVERY, "one.epoch + raise", "one.epoch"),
   ),
   byTopology(
     "R33",

@@ -35,12 +35,12 @@ async function replacePeersWhileNodeIsDown(): Promise<void> {
 }
 
 /** Sends `node` the next topology from a node that has joined in it. Returns whether `node` accepts it. */
-function acceptsFromNewNode(change: Partial<Topology> = {}): boolean {
+function acceptsFromNewNode(change: Partial<Topology> = {}, nodeId = "new"): boolean {
   const { members } = node.topology;
   const epoch = node.services.topology.newestEpoch;
-  const sender = { ...members[0]!, nodeId: "new", storeId: "store-new", name: "new" };
+  const sender = { ...members[0]!, nodeId, storeId: `store-${nodeId}`, name: nodeId };
   const topology = { ...node.topology, epoch: epoch + 1, members: [...members, sender], ...change };
-  node.services.topology.receive("new", encodeTopologyMessage({ kind: "document", topology }));
+  node.services.topology.receive(nodeId, encodeTopologyMessage({ kind: "document", topology }));
   return node.services.topology.newestEpoch > epoch;
 }
 
@@ -53,10 +53,15 @@ test("a node catches up although all of its peers were replaced while it was dow
 test("a node catches up even if it notices late that its old peers are gone", async () => {
   await replacePeersWhileNodeIsDown();
   const { epoch } = cluster.newest;
-  const withoutMajority = vi.spyOn(TopologyDriver.prototype, "withoutMajority").mockReturnValue([]);
+  const contextOf = TopologyDriver.prototype.context;
+  const context = vi.spyOn(TopologyDriver.prototype, "context").mockImplementation(function (
+    this: TopologyDriver,
+  ) {
+    return { ...contextOf.call(this), isReachable: () => true };
+  });
   void node.start();
   await pass(30_000);
-  withoutMajority.mockRestore();
+  context.mockRestore();
   expect(node.topology.epoch).toBeLessThan(epoch);
   await settle();
 });
@@ -66,7 +71,7 @@ test("a node that can reach its voters accepts no topology from a non-member", (
 });
 
 describe("a node that cannot reach its voters", () => {
-  const lineage = { id: "recovered", epoch: 1, lost: ["gone"] };
+  const nextLineage = (id: string) => ({ id, epoch: node.services.topology.newestEpoch + 1, lost: ["gone"] });
 
   beforeEach(async () => {
     for (const peer of peers) peer.crash({ powerCut: false });
@@ -74,25 +79,15 @@ describe("a node that cannot reach its voters", () => {
     await within(cluster.until("the peers are declared dead", areDead));
   });
 
-  test("accepts a non-member's topology only if it lists the sender", () => {
-    expect(acceptsFromNewNode({ members: node.topology.members })).toBe(false);
+  test("accepts a non-member's topology, also after each new lineage that it has missed (R42)", () => {
     expect(acceptsFromNewNode()).toBe(true);
-  });
-
-  test("accepts it although the cluster has recorded its first loss in the meantime (R42)", () => {
-    expect(acceptsFromNewNode({ lineage })).toBe(true);
-  });
-
-  test("ignores it for a minute after reporting its state for an unsafe recovery (R33)", async () => {
-    const plan = await within(node.services.recovery.plan(peers.map(({ name }) => name)));
-    expect(plan).not.toHaveProperty("reason");
-    expect(acceptsFromNewNode()).toBe(false);
-    await pass(70_000);
-    expect(acceptsFromNewNode()).toBe(true);
+    expect(acceptsFromNewNode({ lineage: nextLineage("first") }, "newer")).toBe(true);
+    expect(acceptsFromNewNode({ lineage: nextLineage("second") }, "newest")).toBe(true);
   });
 
   test("ignores the old lineage as soon as it has begun to persist a new one (R33)", async () => {
-    const taken = node.services.topology.take({ ...node.topology, epoch: node.topology.epoch + 1, lineage });
+    const lineage = nextLineage("recovered");
+    const taken = node.services.topology.take({ ...node.topology, epoch: lineage.epoch, lineage });
     expect(acceptsFromNewNode({ lineage: undefined })).toBe(false);
     await within(taken);
     expect(acceptsFromNewNode({ lineage: undefined })).toBe(false);

@@ -42,10 +42,11 @@ class FakeSystemGroup implements Pick<SystemGroup, "get" | "refresh" | "compareA
   }
 }
 
-function writerOver(group: FakeSystemGroup, known: Topology): TopologyWriter {
+function writerOver(group: FakeSystemGroup, known: Topology, isLeader = false): TopologyWriter {
   return new TopologyWriter({
     systemGroup: group as unknown as SystemGroup,
     known: () => known,
+    leadsSystemGroup: () => isLeader,
     checkFences: () => Promise.resolve(undefined),
     lineageChanges: () => ({
       changes: [{ key: "table-id", expectedVersion: 0, value: Uint8Array.of(1) }],
@@ -74,13 +75,18 @@ describe("the first topology after an unsafe recovery", () => {
     expect(group.get(TOPOLOGY_RECORD)?.version).toBe(2);
   });
 
-  it.each([9, 10])("is not reported as committed if the old lineage has reached epoch %i", async (epoch) => {
-    const group = new FakeSystemGroup();
-    const value = encodeTopology({ ...old, epoch });
-    await group.compareAndSet([{ key: TOPOLOGY_RECORD, expectedVersion: 0, value }]);
-    const writer = writerOver(group, { ...recovered, fenced: [...old.fenced, "store-b"] });
-    await expect(writer.change(() => [])).rejects.toThrow("would undo a recovery");
-  });
+  it.each([9, 10])(
+    "replaces a record of the old lineage at epoch %i, but only on the leader",
+    async (epoch) => {
+      const group = new FakeSystemGroup();
+      const value = encodeTopology({ ...old, epoch });
+      await group.compareAndSet([{ key: TOPOLOGY_RECORD, expectedVersion: 0, value }]);
+      await expect(writerOver(group, recovered).change(() => [])).rejects.toThrow("different lineages");
+      await writerOver(group, recovered, true).change(() => []);
+      expect(group.recorded).toEqual(recovered);
+      expect(group.get("table-id")).toBeDefined();
+    },
+  );
 
   it("is the base of the next change, instead of the older stored topology", async () => {
     const group = await groupWithOldRecord();
@@ -104,13 +110,11 @@ describe("the first topology after an unsafe recovery", () => {
   });
 });
 
-it("the topology writer refuses to change a stored topology that is older than the one the node knows", async () => {
+it("the topology writer refreshes before it records a topology that the system group has lost (R42)", async () => {
   const group = new FakeSystemGroup();
   const known = changed(topologyOf(["a", "b", "c"]), { kind: "fence", storeId: "store-z" });
-  await expect(writerOver(group, known).change(() => [])).rejects.toMatchObject({
-    code: "ServiceUnavailable",
-  });
-  expect(group.refreshes).toBe(1);
+  await writerOver(group, known).change(() => []);
+  expect([group.refreshes, group.recorded]).toEqual([1, known]);
 });
 
 describe("the topology in the system group", () => {
