@@ -12,6 +12,8 @@ import { changeMembership, type MembershipChange } from "./membership-change.js"
 import { changePartition, type PartitionChange } from "./partition-change.js";
 import { changeByRecovery, type RecoveryChange } from "./recovery-change.js";
 import { refused, type Refused } from "./refusal.js";
+import { continues } from "./topology-judge.js";
+import { FailedAssertion } from "../../replication/consensus/assertion.js";
 import { sharingOf } from "../../ring/machines.js";
 import {
   replicaCountOf,
@@ -66,7 +68,37 @@ export function applyChanges(topology: Topology, changes: readonly TopologyChang
     if ("kind" in result) return result;
     next = result;
   }
-  return { kind: "changed", topology: { ...next, epoch: next.epoch + 1 } };
+  next = { ...next, epoch: next.epoch + 1 };
+  assertSuccessor(topology, next);
+  return { kind: "changed", topology: next };
+}
+
+/** Nodes rely on this when they skip topologies, and when they compare only epochs. */
+function assertSuccessor(before: Topology, after: Topology): void {
+  if (!continues(before, after) || after.clusterVersion < before.clusterVersion)
+    throw new FailedAssertion("R29", `topology ${after.epoch} does not continue ${before.epoch}`);
+  if (
+    after.voters.length === 0 ||
+    after.votersEpoch < before.votersEpoch + Number(!sameNodes(before.voters, after.voters))
+  )
+    throw new FailedAssertion(
+      "R29",
+      `topology ${after.epoch} has no voters, or new ones without a new epoch`,
+    );
+  before.partitions.forEach((old, partition) => {
+    const now = after.partitions[partition]!;
+    if (now === old || now.epoch > old.epoch) return;
+    const isSame =
+      now.phase === old.phase &&
+      sameNodes(now.replicas, old.replicas) &&
+      sameNodes(now.next ?? [], old.next ?? []);
+    if (now.epoch < old.epoch || !isSame)
+      throw new FailedAssertion(
+        "R31",
+        `the configuration changes without an epoch above ${old.epoch}`,
+        partition,
+      );
+  });
 }
 
 function transform(topology: Topology, change: TopologyChange): Topology | Refused {

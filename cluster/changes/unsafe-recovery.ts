@@ -21,6 +21,7 @@
 import { compareBallots, type Ballot } from "../../core/ballot.js";
 import type { Epoch, LogIndex, NodeId, PartitionId } from "../../core/ids.js";
 import { parentOf } from "../../core/partition-map.js";
+import { FailedAssertion } from "../../replication/consensus/assertion.js";
 import { configurationOf, isQuorum, systemConfigurationOf } from "../../ring/configuration.js";
 import { planMoves } from "./move-plan.js";
 import { refused, type Refused } from "./refusal.js";
@@ -186,6 +187,10 @@ export function planRecovery(
     changesWith((partition) => followers.get(partition) ?? []),
   );
   if (recovered.kind === "refused") return recovered;
+  const forgotten = recovered.topology.partitions.findIndex(
+    (one, id) => !hasMajority(one) && !stuck.includes(id),
+  );
+  if (forgotten !== -1) throw new FailedAssertion("R33", "the plan leaves it without a majority", forgotten);
   const plan = planMoves(recovered.topology, [], bytesOf);
   if (plan.kind === "refused") return plan;
   const targets = new Map(plan.targets.map(({ partition, replicas }) => [partition, replicas]));
