@@ -26,8 +26,8 @@ test.each<[string, Scenario]>([
   ],
   ["a majority is restored from snapshots", { founders: "abc", changes: ["move", "move"], restores: "ab" }],
   [
-    "the old voters are restored from snapshots",
-    { founders: "abc", changes: ["join d", "votes to d"], restores: "ab" },
+    "the only voter is restored to before the others joined",
+    { founders: "a", changes: ["join b", "votes to b", "join c", "move"], restores: "a" },
   ],
   [
     "a survivor is restored from a snapshot",

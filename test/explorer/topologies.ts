@@ -126,7 +126,9 @@ class Histories {
     if (base !== own.topology) return undefined;
     const change = record !== own ? undefined : store === "accepted" ? "accept loss" : world.changes[0];
     if (change === undefined && record === own) return undefined;
-    const next = change ? this.#next(own, change, (name) => after(base, change, name)) : own;
+    // Each restored node begins a lineage of its own.
+    const step = store === "accepted" ? `loss of ${leader}` : `${change}`;
+    const next = change ? this.#next(own, step, (name) => after(base, change, name)) : own;
     if (next === undefined) return undefined;
     const written = 1 + Math.max(...Object.values(world.nodes).map((node) => node.written));
     for (const id of quorum) world = changed(world, id, { record: next, written });
