@@ -120,11 +120,6 @@ export function statisticsKey(tableId: number): Uint8Array {
   return new KeyWriter().byte(RecordKind.meta).raw(STATISTICS_NAME).uint32(tableId).key();
 }
 
-/** Returns the table id in the key of a table's or an index's statistics. */
-export function tableIdOfStatisticsKey(key: Uint8Array): number {
-  return asBuffer(key).readUInt32BE(1 + STATISTICS_NAME.length);
-}
-
 /** Returns the key of the row that holds the term and sequence of a table's last load (B17). */
 export function lastLoadKey(tableId: number): Uint8Array {
   return new KeyWriter().byte(RecordKind.meta).raw(LOAD_NAME).uint32(tableId).key();

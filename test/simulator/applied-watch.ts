@@ -52,7 +52,10 @@ export class AppliedWatch<Node extends Applier> {
 
   #compare(node: Node, disk: SimulatedDisk, family: Family): void {
     const applied = this.#applied.get(node)!;
-    const before = applied.get(family);
+    // A cleared family is filled by a transfer, unless it starts a log of its own (L19).
+    const startsLog = (): boolean =>
+      disk.rowsWritten(family, { gte: logKey(1), lt: logKey(2), limit: 1 }).length > 0;
+    const before = applied.get(family) ?? (startsLog() ? 0 : undefined);
     const index = appliedOn(disk, family);
     applied.set(family, index);
     if (index === undefined) return;

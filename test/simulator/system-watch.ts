@@ -1,24 +1,37 @@
 /** Watches a cluster of whole nodes, whose partitions move and may lose their majority. */
+import { SYSTEM_PARTITION } from "../../core/ids.js";
+import { firstDepthOf, tokensOf, type TokenRange } from "../../core/partition-map.js";
 import type { Corruption } from "../../replication/context/integrity.js";
 import { LogAgreement, type Applier } from "../checkers/log-agreement.js";
+import { InvariantViolation } from "../checkers/violation.js";
 import type { SimulatedProcess } from "./process.js";
 import type { Shape } from "./shape.js";
 import { TopologyWatch } from "./topology/topology-watch.js";
 import { Watch } from "./watch.js";
 import type { World } from "./world/world.js";
 
-/** The applied entries, indexed by partition. The first `inherited` of them are those of its parent. */
-type Logs = readonly { readonly entries: readonly Uint8Array[]; readonly inherited: number }[];
+/** Indexed by partition. */
+type Logs = readonly {
+  /** The applied entries. The first `inherited` of them are those of its parent. */
+  readonly entries: readonly Uint8Array[];
+  readonly inherited: number;
+  /** For a child that has started empty, the tokens whose rows it did not get from its parent (L19). */
+  readonly emptied: TokenRange | undefined;
+}[];
 
 /** Also keeps the logs as they were before an unsafe recovery. The periods between those are eras. */
 export class EraLogs extends LogAgreement {
+  /** The partitions that the operator has confirmed as lost. No other child may start empty (L19). */
+  readonly named = new Set<number>();
+  readonly #foundingCount: number;
+  readonly #emptied = new Map<number, TokenRange>();
   #partitionCount: number;
   readonly #past: Logs[] = [];
   #mayLose = new Set<number>();
 
   constructor(partitionCount: number) {
     super();
-    this.#partitionCount = partitionCount;
+    this.#partitionCount = this.#foundingCount = partitionCount;
   }
 
   /** The number of the current era, from 0. */
@@ -27,7 +40,11 @@ export class EraLogs extends LogAgreement {
   }
 
   get eras(): readonly Logs[] {
-    const logOf = (_: unknown, i: number) => ({ entries: this.entries(i), inherited: this.inherited(i) });
+    const logOf = (_: unknown, i: number) => ({
+      entries: this.entries(i),
+      inherited: this.inherited(i),
+      emptied: this.#emptied.get(i),
+    });
     return [...this.#past, Array.from({ length: this.#partitionCount }, logOf)];
   }
 
@@ -47,12 +64,26 @@ export class EraLogs extends LogAgreement {
   }
 
   override applied(by: Applier, partition: number, index: number, bytes: Uint8Array): void {
+    const isChild = partition >= this.#foundingCount && partition !== SYSTEM_PARTITION;
+    if (index === 1 && isChild && !this.#emptied.has(partition)) this.#startEmpty(partition);
     const known = this.#mayLose.has(partition) ? this.entries(partition)[index - 1] : undefined;
     if (known !== undefined && Buffer.compare(known, bytes) !== 0) {
       this.lost(partition, index - 1);
       this.#mayLose.delete(partition);
     }
     super.applied(by, partition, index, bytes);
+  }
+
+  #startEmpty(child: number): void {
+    if (!this.named.has(child))
+      throw new InvariantViolation(
+        "L19",
+        `partition ${child} starts empty, but no plan has named it as lost`,
+      );
+    this.lost(child, 0);
+    this.#mayLose.delete(child);
+    this.#partitionCount = Math.max(this.#partitionCount, child + 1);
+    this.#emptied.set(child, tokensOf(this.#foundingCount, child, firstDepthOf(this.#foundingCount, child)));
   }
 }
 

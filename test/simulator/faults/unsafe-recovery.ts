@@ -83,7 +83,9 @@ export class UnsafeRecovery {
       await cluster.world.sleep(RETRY_MS);
       const outcome = await cluster.anyNode(this.#random)?.call(async ({ services: { admin } }) => {
         const plan = await admin.planRecovery(lost);
-        return "planId" in plan ? await admin.commitRecovery(lost, plan) : plan;
+        if (!("planId" in plan)) return plan;
+        for (const partition of plan.emptied) this.#watch.logs.named.add(partition);
+        return await admin.commitRecovery(lost, plan);
       });
       if (cluster.world.nowMs > deadlineMs)
         throw new InvariantViolation(

@@ -20,6 +20,7 @@ import {
   type Commit,
   type Lock,
 } from "../../../../database/records/transaction-record.js";
+import { isForeign } from "../../../../database/replica/own-rows.js";
 import { decodeEntry, type WriteEntry } from "../../../../replication/consensus/entry.js";
 import { decodeLogEntry, logKey } from "../../../../replication/log/records.js";
 import type { Effect } from "../../../../replication/machine.js";
@@ -67,6 +68,9 @@ export function historiesOf(
     };
 
     for (const [partition, log] of entries.entries()) {
+      const { emptied } = era[partition]!;
+      for (const [key, name] of names)
+        if (emptied !== undefined && !isForeign(Buffer.from(key, "latin1"), emptied)) histories.set(name, []);
       const locks = new Map<string, Lock>();
       let clock = 0;
       for (const { operationId, effects, index } of log) {
