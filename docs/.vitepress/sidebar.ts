@@ -78,13 +78,7 @@ export function sections(): Section[] {
     section("Runbooks", [["docs/runbooks/README.md", "All alerts"], ...folder("docs/runbooks")], true),
     section(
       "Internals",
-      [
-        "docs/tour.md",
-        "ARCHITECTURE.md",
-        ["docs/protocol.md", "The protocol"],
-        ["docs/gossip-measurements.md", "Failure detection"],
-        "CONTRIBUTING.md",
-      ],
+      ["docs/tour.md", "ARCHITECTURE.md", ["docs/protocol.md", "The protocol"], "CONTRIBUTING.md"],
       true,
     ),
     section("Design decisions", folder("docs/adr"), true),
