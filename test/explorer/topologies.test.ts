@@ -8,7 +8,11 @@ test.each<[string, Scenario]>([
     "the lost nodes change the voters",
     { founders: "abcd", changes: ["votes to a", "votes to b"], recoveries: ["ab"] },
   ],
-  ["a second recovery follows", { founders: "abcd", changes: ["move"], recoveries: ["ab", "abd"] }],
+  ["the recovery is repeated", { founders: "abcd", changes: ["move"], recoveries: ["ab", "ba"] }],
+  [
+    "a second recovery gives up a survivor",
+    { founders: "abcd", changes: ["move"], recoveries: ["ab", "abd"] },
+  ],
   [
     "the lost nodes hand over to a node that the survivor has never heard of",
     { founders: "abc", changes: ["join d", "votes to d", "remove a", "remove b"], recoveries: ["ab"] },

@@ -122,7 +122,8 @@ class Histories {
   #commit(world: World, leader: string, quorum: readonly string[]): World | undefined {
     const { own, record, store } = world.nodes[leader]!;
     const base = baseOfChange(own.topology, record.topology, true);
-    if (base === undefined) throw new Error(`the leader ${leader} can never change the topology again`);
+    if (base === undefined || (base !== own.topology && offer(world, leader, record) === undefined))
+      throw new Error(`the leader ${leader} can never change the topology again`);
     if (base !== own.topology) return undefined;
     const change = record !== own ? undefined : store === "accepted" ? "accept loss" : world.changes[0];
     if (change === undefined && record === own) return undefined;
