@@ -54,14 +54,16 @@ import {
 } from "./records/table-statistics-record.js";
 import type { ReferenceTime } from "./reference-time.js";
 import { adoptWrite } from "./replica/adopt-write.js";
-import { keysOfItemWrite, type ChangeServices } from "./replica/apply-change.js";
+import type { ChangeServices } from "./replica/apply-change.js";
 import { readChangePage, readClockState, readItemPage } from "./replica/archive-read.js";
 import { bulkPutWrite } from "./replica/bulk-put-write.js";
 import { ChangeRows, markWrite } from "./replica/change-rows.js";
+import { Draft } from "./replica/draft.js";
 import { feedWrite, fenceWrite } from "./replica/feed-write.js";
 import { backfillWrite } from "./replica/backfill-write.js";
 import { globalWrite } from "./replica/global-write.js";
 import { readVersionedItems, readStoredItems, readTransactionRow } from "./replica/item-read.js";
+import { keysOfItemWrite, rowsOfItemWrite } from "./replica/item-rows.js";
 import { evaluateItemWrite, refusal, tableNotFound } from "./replica/item-write.js";
 import { loadWrite } from "./replica/load-write.js";
 import { readPage } from "./replica/page-read.js";
@@ -318,7 +320,7 @@ class DatabaseMachine implements PartitionMachine {
 
   #writeWithoutTable(id: number): WriteCommand {
     if (!this.#tables.hasIssued(id)) return always({ kind: "tooEarly" });
-    return { keys: [statisticsKey(id)], evaluate: ({ values }) => tableNotFound(values[0]) };
+    return { keys: [statisticsKey(id)], evaluate: ({ values: [record] }) => tableNotFound(record) };
   }
 
   #itemWrite(command: ItemWriteCommand | ExpireCommand): WriteCommand {
@@ -329,7 +331,7 @@ class DatabaseMachine implements PartitionMachine {
       keys: keysOfItemWrite(command.key, table),
       evaluate: (context) =>
         context.lockOf(command.key) === undefined
-          ? evaluateItemWrite(command, table, context, this.#services)
+          ? evaluateItemWrite(command, table, rowsOfItemWrite(context.values, table), context, this.#services)
           : HELD,
     };
     return table.derived === undefined ? write : this.#at("latest", write);
@@ -346,19 +348,20 @@ function always(evaluation: Evaluation): WriteCommand {
  * rows to sweep: those with items, indexes or streams, and those that were already closed.
  */
 function closing(tableIds: readonly number[]): WriteCommand {
-  const keys = tableIds.map(statisticsKey);
+  const keys = [statisticsKey, lastLoadKey, bulkLoadKey].flatMap((keyOf) => tableIds.map(keyOf));
   return {
-    keys: [...keys, ...tableIds.map(lastLoadKey), ...tableIds.map(bulkLoadKey)],
+    keys,
     evaluate: ({ values }) => {
+      const rows = new Draft(keys, values);
       const effects: Effect[] = [];
       const withRows: number[] = [];
-      for (const [i, tableId] of tableIds.entries()) {
-        const record = values[i];
+      for (const tableId of tableIds) {
+        const record = rows.get(statisticsKey(tableId));
         const wasClosed = isClosedTable(record);
         const hasItems = !wasClosed && readTableStats(record, 0)[0]!.count > 0;
-        if (!wasClosed) effects.push({ key: keys[i]!, value: CLOSED_TABLE_RECORD });
-        if (values[keys.length + i] !== undefined) effects.push({ key: lastLoadKey(tableId) });
-        if (values[2 * keys.length + i] !== undefined) effects.push({ key: bulkLoadKey(tableId) });
+        if (!wasClosed) effects.push({ key: statisticsKey(tableId), value: CLOSED_TABLE_RECORD });
+        for (const key of [lastLoadKey(tableId), bulkLoadKey(tableId)])
+          if (rows.get(key) !== undefined) effects.push({ key });
         if (hasItems) effects.push(tableLock(tableId));
         if (wasClosed || hasItems || readDerivedList(record) !== undefined) withRows.push(tableId);
       }

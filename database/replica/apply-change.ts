@@ -9,8 +9,8 @@ import type { Item } from "../../core/items/attribute-value.js";
 import type { TransactionBudget } from "../../core/items/work-budget.js";
 import type { Effect, WriteContext } from "../../replication/machine.js";
 import type { IndexUnits } from "../commands/write-result.js";
-import { CLOCK_KEY, decodeClock } from "../records/change-record.js";
-import { streamKey, versionKey } from "../records/derived-key.js";
+import { decodeClock } from "../records/change-record.js";
+import { streamKey } from "../records/derived-key.js";
 import { addressOfItemKey, collectionKey, statisticsKey } from "../records/record-key.js";
 import { sizeOfStored } from "../records/stored-item.js";
 import { encodeStreamRecordHead, type Origin } from "../records/stream-record.js";
@@ -24,6 +24,7 @@ import type { AdoptedDerivedData } from "./derived-list.js";
 import { checkEntrySize } from "./entry-size.js";
 import { placeRows, type DerivedIndex } from "./index-kinds.js";
 import { rowEffects, type IndexedItem } from "./index-row.js";
+import type { ItemRows } from "./item-rows.js";
 import { localIndexChanges } from "./local-indexes.js";
 import type { OutboxBound } from "./outbox-bound.js";
 import { firstVersion, nextVersion, versionEffects } from "./versions.js";
@@ -59,8 +60,8 @@ export interface WriteRole {
 export interface ChangeInputs {
   readonly table: TableDefinition;
   readonly itemKey: Uint8Array;
-  /** Its values are those of `keysOfItemWrite`. */
-  readonly context: WriteContext;
+  readonly rows: ItemRows;
+  readonly context: Omit<WriteContext, "values">;
   readonly derived: AdoptedDerivedData | undefined;
   readonly role: WriteRole;
   readonly services: ChangeServices;
@@ -92,26 +93,15 @@ export interface AppliedChange {
   readonly collectionBytes: number | undefined;
 }
 
-/** Returns the keys of the rows that a write to the item needs, in the order that `ChangeInputs` expects. */
-export function keysOfItemWrite(itemKey: Uint8Array, table: TableDefinition): readonly Uint8Array[] {
-  const keys = [itemKey, statisticsKey(table.id)];
-  if (table.localIndexes.length > 0) keys.push(collectionKey(addressOfItemKey(itemKey)));
-  if (table.derived?.archive !== undefined) keys.push(CLOCK_KEY);
-  if (table.derived?.global !== undefined) keys.push(versionKey(table.derived.global.id, itemKey));
-  return keys;
-}
-
 /** Returns the item's version before the write. The table must be global. */
-export function oldVersionOf({ context }: ChangeInputs): VersionRow | undefined {
-  const row = context.values.at(-1);
-  return row && decodeVersionRow(row);
+export function oldVersionOf({ rows }: ChangeInputs): VersionRow | undefined {
+  return rows.version && decodeVersionRow(rows.version);
 }
 
 /** Returns the size of the item's collection before the write, if the table has local indexes. */
-export function collectionBytesOf({ table, context }: ChangeInputs): number | undefined {
+export function collectionBytesOf({ table, rows: { collection } }: ChangeInputs): number | undefined {
   if (table.localIndexes.length === 0) return undefined;
-  const value = context.values[2];
-  return value === undefined ? 0 : Buffer.from(value).readUIntBE(0, COLLECTION_VALUE_BYTES);
+  return collection === undefined ? 0 : Buffer.from(collection).readUIntBE(0, COLLECTION_VALUE_BYTES);
 }
 
 /**
@@ -119,9 +109,9 @@ export function collectionBytesOf({ table, context }: ChangeInputs): number | un
  * the change is not decided and the collection, the outbox or the log entry would become too large.
  */
 export function applyChange(change: ItemChange, inputs: ChangeInputs): AppliedChange | "tooEarly" {
-  const { table, itemKey, context, derived, role, services } = inputs;
+  const { table, itemKey, rows, context, derived, role, services } = inputs;
   const { before, after, byService, merged } = change;
-  const [row, statistics] = context.values;
+  const { statistics } = rows;
   const effects: Effect[] = [after ? { key: itemKey, value: after.stored } : { key: itemKey }];
   const count = (after ? 1 : 0) - (before ? 1 : 0);
   const stats: StatsChange[] = [{ indexId: 0, count, bytes: sizeOf(after) - sizeOf(before) }];
@@ -158,7 +148,7 @@ export function applyChange(change: ItemChange, inputs: ChangeInputs): AppliedCh
     changedTableRecord(adopted ?? statistics, table.localIndexes.length, stats, deletedAt) ?? adopted;
   if (record !== undefined) effects.push({ key: statisticsKey(table.id), value: record });
 
-  const sealed = sealItemEffects(table, effects, row);
+  const sealed = sealItemEffects(table, effects, rows.item);
   if (!role.isDecided) checkEntrySize(sealed);
   if (after !== undefined) services.onItem?.(table, itemKey, after);
   const archived = withChangeRows(withVersionRows(sealed, change, inputs), inputs);
@@ -258,14 +248,16 @@ function withVersionRows(
 
 function withChangeRows(
   effects: readonly Effect[],
-  { table, context, role, services: { changeRows } }: ChangeInputs,
+  { table, rows, context, role, services: { changeRows } }: ChangeInputs,
 ): readonly Effect[] | "tooEarly" {
   const archive = table.derived?.archive;
   if (archive === undefined || role.second === "none") return effects;
-  const clock = decodeClock(context.values[table.localIndexes.length > 0 ? 3 : 2]);
+  const clock = decodeClock(rows.clock);
   const second = role.second === "own" ? changeRows.secondOf(clock, context) : role.second;
   if (second === undefined) return "tooEarly";
-  const all = changeRows.addTo(effects, { archive, clock, second, number: role.number, context });
+  const { position } = context;
+  const { number } = role;
+  const all = changeRows.addTo(effects, { archive, clock, second, position, number, oldRow: rows.item });
   // A transaction has a limit of its own on its old items.
   if (archive.hasOldItems && role.second === "own" && !role.isDecided) checkEntrySize(all);
   return all;

@@ -4,7 +4,8 @@
  */
 import { compareBytes, laterKey } from "../../core/bytes.js";
 import { decodeItem } from "../../core/items/item-codec.js";
-import type { Effect, Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
+import type { Position } from "../../core/position.js";
+import type { Effect, Evaluation, WriteCommand } from "../../replication/machine.js";
 import { scanGuard } from "../records/scan-guards.js";
 import type { GlobalState } from "../tables/derived-data.js";
 import { adoptedDerivedData } from "./derived-list.js";
@@ -21,6 +22,7 @@ import { isClosedTable } from "../records/table-statistics-record.js";
 import { openItem, sealEffect, unlessUnreadable } from "../sealing/sealed-item.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
+import { Draft } from "./draft.js";
 import { placeRows, type DerivedIndex } from "./index-kinds.js";
 import type { IndexedItem } from "./index-row.js";
 import type { OutboxBound } from "./outbox-bound.js";
@@ -45,15 +47,16 @@ export function backfillWrite(
     keys.push(...items.map(({ key }) => versionKey(derivedId, key)));
   return {
     keys,
-    evaluate: (context) => {
-      const [record] = context.values;
+    evaluate: ({ values, position }) => {
+      const loaded = new Draft(keys, values);
+      const record = loaded.get(statisticsKey(tableId));
       if (isClosedTable(record) || isDropped) return resultOnly({ kind: "notAdopted" });
       const derived = table && adoptedDerivedData(record, table);
       if (table === undefined || derived === "outdated") return { kind: "tooEarly" };
       const target = derived?.fed.indexes.find(({ index }) => index.id === derivedId);
       if (target === undefined || derived?.adopts !== undefined) return resultOnly({ kind: "notAdopted" });
       return (
-        unlessUnreadable(() => evaluateBackfill(command, context, table, target, outboxBound)) ?? {
+        unlessUnreadable(() => evaluateBackfill(command, loaded, position, table, target, outboxBound)) ?? {
           kind: "tooEarly",
         }
       );
@@ -63,14 +66,14 @@ export function backfillWrite(
 
 function evaluateBackfill(
   { tableId, derivedId, purpose, items }: BackfillCommand,
-  context: WriteContext,
+  loaded: Draft,
+  position: Position,
   table: TableDefinition,
   { kind, index }: DerivedIndex,
   outboxBound: OutboxBound | undefined,
 ): Evaluation {
-  const { values, position } = context;
   const global = versionsWithId(derivedId, table);
-  const { lastKey, completeAt } = decodeBackfillProgress(values[1]);
+  const { lastKey, completeAt } = decodeBackfillProgress(loaded.get(backfillKey(tableId, derivedId)));
   const isRepair = purpose === "repair";
   // Another node has already finished the backfill.
   if (!isRepair && completeAt !== undefined)
@@ -81,13 +84,13 @@ function evaluateBackfill(
   for (; count < items.length && bytes < ENTRY_BYTES_MAX; count++) {
     const { key, seen } = items[count]!;
     if (!isRepair && lastKey !== undefined && compareBytes(key, lastKey) <= 0) continue;
-    const stored = values[2 + count];
+    const stored = loaded.get(key);
     const owner = { table, itemKey: key, address: addressOfItemKey(key) };
     const row = stored && !global ? kind.rowOf(index, owner, opened(table, key, stored)) : undefined;
     const rows: Effect[] = row === undefined ? [] : [sealEffect(table, row)];
     if (seen !== undefined && (row === undefined || compareBytes(row.key, seen) !== 0))
       rows.push({ key: seen });
-    const made = global ? firstVersionRows(global, items, count, context) : placeRows(kind, position, rows);
+    const made = global ? firstVersionRows(global, key, loaded, position) : placeRows(kind, position, rows);
     if (outboxBound?.isHalfFull(key, made) === true) break;
     effects.push(...made);
     bytes += expandedLengthOf(stored);
@@ -104,18 +107,18 @@ function evaluateBackfill(
   return { kind: "write", effects, result: encodeBackfillResult({ kind: "backfilled", count, position }) };
 }
 
-/** Gives the `i`th item a version, unless it is missing or has one (G14). */
+/** Gives an item a version, unless it is missing or has one (G14). */
 function firstVersionRows(
   global: GlobalState,
-  items: BackfillCommand["items"],
-  i: number,
-  { values, position }: WriteContext,
+  itemKey: Uint8Array,
+  loaded: Draft,
+  position: Position,
 ): readonly Effect[] {
-  const stored = values[2 + i];
-  if (stored === undefined || values[2 + items.length + i] !== undefined) return [];
+  const stored = loaded.get(itemKey);
+  if (stored === undefined || loaded.get(versionKey(global.id, itemKey)) !== undefined) return [];
   const version = firstVersion(global, position);
   return versionEffects(global, position, {
-    itemKey: items[i]!.key,
+    itemKey,
     old: undefined,
     version,
     itemBytes: expandedLengthOf(stored),

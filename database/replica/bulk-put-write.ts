@@ -26,9 +26,10 @@ import { totalUnits } from "../responses/capacity.js";
 import { writtenUnits } from "../responses/item-write.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
-import { keysOfItemWrite, type ChangeServices } from "./apply-change.js";
+import type { ChangeServices } from "./apply-change.js";
 import { distinctKeys, Draft } from "./draft.js";
 import { bytesOfEffects } from "./entry-size.js";
+import { keysOfItemWrite, rowsInDraft } from "./item-rows.js";
 import { evaluateItemWrite } from "./item-write.js";
 
 /** Limit for the old items and the new rows of one log entry. The put that reaches it is the last one included. */
@@ -69,10 +70,10 @@ export function bulkPutWrite(
   return {
     keys,
     evaluate: (context) => {
-      const [statistics, row] = context.values;
-      const progress = progressAt(order, row);
-      if (progress === undefined || isClosedTable(statistics)) return REFUSED;
-      const entry = new Entry(table, new Draft(keys, context.values), context, services);
+      const draft = new Draft(keys, context.values);
+      const progress = progressAt(order, draft.get(bulkLoadKey(tableId)));
+      if (progress === undefined || isClosedTable(draft.get(statisticsKey(tableId)))) return REFUSED;
+      const entry = new Entry(table, draft, context, services);
       const lastBefore = progress.last;
       for (const { number, put } of puts) {
         reached("a bulk load repeats a put", number <= lastBefore);
@@ -92,16 +93,16 @@ export function bulkPutWrite(
       if (progress.last === lastBefore && puts.length > 0)
         return { kind: "result", result, isTransient: true };
       const stored = { key: bulkLoadKey(tableId), value: Buffer.from(JSON.stringify(progress)) };
-      return { kind: "write", effects: [...entry.draft.effects, stored], result };
+      return { kind: "write", effects: [...draft.effects, stored], result };
     },
   };
 }
 
 /** The log entry that a command builds. */
 class Entry {
-  readonly draft: Draft;
   units = 0;
   readonly #table: TableDefinition;
+  readonly #draft: Draft;
   readonly #context: WriteContext;
   readonly #services: ChangeServices;
   #count = 0;
@@ -109,7 +110,7 @@ class Entry {
 
   constructor(table: TableDefinition, draft: Draft, context: WriteContext, services: ChangeServices) {
     this.#table = table;
-    this.draft = draft;
+    this.#draft = draft;
     this.#context = context;
     this.#services = services;
   }
@@ -118,22 +119,16 @@ class Entry {
   add(put: ItemWriteCommand): WriteResult | undefined {
     const isLocked = this.#context.lockOf(put.key) !== undefined;
     if (isLocked || this.#bytes >= ENTRY_BYTES_MAX) return undefined;
-    const values = keysOfItemWrite(put.key, this.#table).map((key) => this.draft.get(key));
+    const rows = rowsInDraft(this.#draft, put.key, this.#table);
     const role = { number: this.#count++, isCheck: false, isDecided: false, second: "own" } as const;
-    const evaluation = evaluateItemWrite(
-      put,
-      this.#table,
-      { ...this.#context, values },
-      this.#services,
-      role,
-    );
+    const evaluation = evaluateItemWrite(put, this.#table, rows, this.#context, this.#services, role);
     if (evaluation.kind === "tooEarly" || (evaluation.kind === "result" && evaluation.isTransient === true))
       return undefined;
     const effects = evaluation.kind === "write" ? evaluation.effects : [];
     // Like a backfill, a bulk load leaves half of the outbox to clients (X8).
     if (this.#services.outboxBound?.isHalfFull(put.key, effects) === true) return undefined;
-    this.draft.add(effects);
-    this.#bytes += bytesOfEffects(effects) + expandedLengthOf(values[0]);
+    this.#draft.add(effects);
+    this.#bytes += bytesOfEffects(effects) + expandedLengthOf(rows.item);
     const result = decodeWriteResult(evaluation.result);
     const indexUnits = result.kind === "written" ? result.indexUnits : undefined;
     this.units += totalUnits({ table: this.#table, tableUnits: writtenUnits(result), indexUnits });

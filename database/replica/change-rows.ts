@@ -5,6 +5,7 @@
  * older than the revision that the partition has adopted (X1), and an archive starts only after every partition has
  * adopted it (B9).
  */
+import type { Position } from "../../core/position.js";
 import type { Effect, WriteCommand, WriteContext } from "../../replication/machine.js";
 import { encodeMarkResult, type MarkCommand } from "../commands/change-commands.js";
 import {
@@ -24,10 +25,11 @@ interface Stamped {
   readonly archive: TableArchive;
   readonly clock: PartitionClock;
   readonly second: number;
+  readonly position: Position;
   /** Index of the item among the items that the log entry changes. */
   readonly number: number;
-  /** The first value is the item's row before the write. */
-  readonly context: WriteContext;
+  /** The item's row before the write. */
+  readonly oldRow: Uint8Array | undefined;
 }
 
 /** One per node. The state machine writes with it, and `PartitionChanges` reads from it. */
@@ -49,7 +51,7 @@ export class ChangeRows {
    * Returns the second for a write (B1), or undefined if the write must wait. The partition's own agreed time stands in
    * for cluster time on a node that has never heard from most of the system group, so that its writes do not depend on it.
    */
-  secondOf({ clock }: PartitionClock, context: WriteContext): number | undefined {
+  secondOf({ clock }: PartitionClock, context: Pick<WriteContext, "agreedMs">): number | undefined {
     const nowMs = this.clusterMs() ?? context.agreedMs();
     return nowMs === undefined ? undefined : Math.max(clock, Math.floor(nowMs / 1_000));
   }
@@ -58,15 +60,15 @@ export class ChangeRows {
    * Returns an item write's effects with its change rows and the raised clock. The first effect must be the item. The
    * change row shares that value, so the log entry of a single write holds it once.
    */
-  addTo(effects: readonly Effect[], { archive, clock, second, number, context }: Stamped): Effect[] {
+  addTo(effects: readonly Effect[], { archive, clock, second, position, number, oldRow }: Stamped): Effect[] {
     const all = [...effects, ...raiseClock(clock, { clock: second, changesEnd: second + 1 })];
     this.#latestSecond = Math.max(this.#latestSecond, second);
     // A late finish can belong to a second whose backlog was dropped. Nothing would read or delete its rows.
     if (second < clock.trimmed) return all;
     const { key: itemKey, value } = effects[0]!;
-    const address = { second, position: context.position, number, itemKey };
+    const address = { second, position, number, itemKey };
     all.push({ key: changeKey(address, 0), value: value ?? NO_BYTES });
-    if (archive.hasOldItems) all.push({ key: changeKey(address, 1), value: context.values[0] ?? NO_BYTES });
+    if (archive.hasOldItems) all.push({ key: changeKey(address, 1), value: oldRow ?? NO_BYTES });
     return all;
   }
 }
@@ -75,9 +77,9 @@ export class ChangeRows {
 export function markWrite({ second, trimBelow }: MarkCommand): WriteCommand {
   return {
     keys: [CLOCK_KEY],
-    evaluate: ({ values, position }) => {
+    evaluate: ({ values: [clock], position }) => {
       const result = encodeMarkResult(position.recoveryEpoch);
-      const now = decodeClock(values[0]);
+      const now = decodeClock(clock);
       const effects = raiseClock(now, { clock: Math.max(second, trimBelow), trimmed: trimBelow });
       if (effects.length === 0) return { kind: "result", result };
       // Range deletions slow down the store's reads until it compacts, so they never overlap and are never empty.

@@ -3,10 +3,11 @@
  * the source's changes have been applied. Changes at or below that position are skipped, so a late duplicate cannot
  * restore an old row. The result is the new position, up to which the source can delete its outbox rows (X6).
  */
-import { compareBytes, bytesToMapKey } from "../../core/bytes.js";
+import { compareBytes } from "../../core/bytes.js";
 import { comparePositions, decodePosition, encodePosition, POSITION_NONE } from "../../core/position.js";
-import type { Effect, Evaluation, WriteCommand } from "../../replication/machine.js";
+import type { Evaluation, WriteCommand } from "../../replication/machine.js";
 import { derivedListOf } from "./derived-list.js";
+import { distinctKeys, Draft } from "./draft.js";
 import type { FeedCommand, FedChange, FenceCommand } from "../commands/feed-command.js";
 import { fedKey, indexStatisticsKey, indexOfGlobalIndexKey } from "../records/derived-key.js";
 import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
@@ -27,20 +28,18 @@ interface IndexChanges {
 }
 
 export function feedWrite(command: FeedCommand, tables: TableLookup): WriteCommand {
-  const keys = new Map<string, Uint8Array>();
-  const addKey = (key: Uint8Array): void => void keys.set(bytesToMapKey(key), key);
-  addKey(fedKey(command.source));
   const indexes = byIndex(command.changes);
-  for (const { tableId, indexId, changes } of indexes) {
-    addKey(statisticsKey(tableId));
-    addKey(indexStatisticsKey(tableId, indexId));
-    for (const { key } of changes) addKey(key);
-  }
-  const names = [...keys.keys()];
+  const keys = distinctKeys([
+    fedKey(command.source),
+    ...indexes.flatMap(({ tableId, indexId, changes }) => [
+      statisticsKey(tableId),
+      indexStatisticsKey(tableId, indexId),
+      ...changes.map(({ key }) => key),
+    ]),
+  ]);
   return {
-    keys: [...keys.values()],
-    evaluate: ({ values }) =>
-      new FeedWrite(command, tables, new Map(names.map((name, i) => [name, values[i]]))).evaluate(indexes),
+    keys,
+    evaluate: ({ values }) => new FeedWrite(command, tables, new Draft(keys, values)).evaluate(indexes),
   };
 }
 
@@ -78,19 +77,17 @@ export function fenceWrite({ positions }: FenceCommand): WriteCommand {
 class FeedWrite {
   readonly #command: FeedCommand;
   readonly #tables: TableLookup;
-  /** The loaded rows, including the changes evaluated so far. */
-  readonly #rows: Map<string, Uint8Array | undefined>;
-  readonly #changed = new Map<string, Effect>();
+  readonly #draft: Draft;
 
-  constructor(command: FeedCommand, tables: TableLookup, rows: Map<string, Uint8Array | undefined>) {
+  constructor(command: FeedCommand, tables: TableLookup, draft: Draft) {
     this.#command = command;
     this.#tables = tables;
-    this.#rows = rows;
+    this.#draft = draft;
   }
 
   evaluate(indexes: readonly IndexChanges[]): Evaluation {
     const { source, upTo, changes } = this.#command;
-    const record = this.#get(fedKey(source));
+    const record = this.#draft.get(fedKey(source));
     const fed = record === undefined ? POSITION_NONE : decodePosition(record);
     // Check the changes as well as `upTo`, because a command that ends partway through a log entry has changes after
     // `upTo`.
@@ -106,8 +103,8 @@ class FeedWrite {
       if (isAdopted) this.#apply({ ...index, changes: newer });
     }
     const result = encodePosition(upTo);
-    this.#put(fedKey(source), result);
-    return { kind: "write", effects: [...this.#changed.values()], result };
+    this.#draft.add([{ key: fedKey(source), value: result }]);
+    return { kind: "write", effects: this.#draft.effects, result };
   }
 
   /**
@@ -115,14 +112,14 @@ class FeedWrite {
    * adopted the index or has dropped it (X2). Returns "tooEarly" if this node does not know the table yet.
    */
   #isAdopted({ tableId, indexId }: IndexChanges): boolean | "tooEarly" {
-    const record = this.#get(statisticsKey(tableId));
+    const record = this.#draft.get(statisticsKey(tableId));
     if (isClosedTable(record)) return false;
     let list = readDerivedList(record);
     if (record === undefined) {
       const table = this.#tables.byId(tableId);
       if (table === undefined) return this.#tables.hasIssued(tableId) ? false : "tooEarly";
       list = derivedListOf(table);
-      this.#put(statisticsKey(tableId), withDerivedList(undefined, list));
+      this.#draft.add([{ key: statisticsKey(tableId), value: withDerivedList(undefined, list) }]);
     }
     return list?.numbers.includes(indexId) === true;
   }
@@ -131,25 +128,15 @@ class FeedWrite {
     let count = 0;
     let bytes = 0;
     for (const { key, value } of changes) {
-      const old = this.#get(key);
+      const old = this.#draft.get(key);
       if (value === undefined ? old === undefined : old !== undefined && compareBytes(old, value) === 0)
         continue;
-      this.#put(key, value);
+      this.#draft.add([{ key, value }]);
       count += (value ? 1 : 0) - (old ? 1 : 0);
       bytes += (value ? sizeOfStored(value) : 0) - (old ? sizeOfStored(old) : 0);
     }
     const statistics = indexStatisticsKey(tableId, indexId);
-    const record = changedTableRecord(this.#get(statistics), 0, [{ indexId: 0, count, bytes }]);
-    if (record !== undefined) this.#put(statistics, record);
-  }
-
-  #get(key: Uint8Array): Uint8Array | undefined {
-    return this.#rows.get(bytesToMapKey(key));
-  }
-
-  #put(key: Uint8Array, value: Uint8Array | undefined): void {
-    const name = bytesToMapKey(key);
-    this.#rows.set(name, value);
-    this.#changed.set(name, { key, value });
+    const record = changedTableRecord(this.#draft.get(statistics), 0, [{ indexId: 0, count, bytes }]);
+    if (record !== undefined) this.#draft.add([{ key: statistics, value: record }]);
   }
 }

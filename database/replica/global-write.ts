@@ -36,7 +36,6 @@ import { indexCountOf, type TableDefinition } from "../tables/table-definition.j
 import {
   applyChange,
   isSameItem,
-  keysOfItemWrite,
   oldVersionOf,
   type ChangeInputs,
   type ChangeServices,
@@ -45,6 +44,7 @@ import {
 import { liveOf } from "./derived-list.js";
 import { distinctKeys, Draft } from "./draft.js";
 import { bytesOfEffects } from "./entry-size.js";
+import { keysOfItemWrite, rowsInDraft } from "./item-rows.js";
 import { isNewIndexRow } from "./prepared-write.js";
 import { isConcurrent } from "./versions.js";
 
@@ -75,11 +75,12 @@ export function globalWrite(
   return {
     keys,
     evaluate: (context) => {
-      if (readDerivedList(context.values[0])?.revision !== command.revision) return STALE;
-      const entry = { ...found, draft: new Draft(keys, context.values), context, services };
-      const outcome = evaluate(command, entry);
+      const draft = new Draft(keys, context.values);
+      const statistics = draft.get(statisticsKey(command.tableId));
+      if (readDerivedList(statistics)?.revision !== command.revision) return STALE;
+      const outcome = evaluate(command, { ...found, draft, context, services });
       if (outcome === undefined) return TOO_EARLY;
-      const [{ effects }, result] = [entry.draft, encodeGlobalResult(outcome)];
+      const [{ effects }, result] = [draft, encodeGlobalResult(outcome)];
       return effects.length === 0
         ? { kind: "result", result, isTransient: true }
         : { kind: "write", effects, result };
@@ -139,7 +140,7 @@ function merge({ rows, source }: MergeCommand, entry: Entry): GlobalResult | und
       skipped.push(number);
       continue;
     }
-    const [stored] = inputs.context.values;
+    const stored = inputs.rows.item;
     const [before, after] = [imageOf(stored && openItem(inputs.table, row.key, stored)), imageOf(row.stored)];
     const conflict =
       old !== undefined &&
@@ -188,7 +189,8 @@ function inputsOf(
   return {
     table,
     itemKey,
-    context: { ...context, values: keysOfItemWrite(itemKey, table).map((key) => draft.get(key)) },
+    rows: rowsInDraft(draft, itemKey, table),
+    context,
     derived: { fed: liveOf(derivedDataOf(table)), adopts: undefined },
     role: { number, isCheck: false, isDecided: true, second: "own" },
     services,

@@ -40,6 +40,7 @@ import {
   type WriteRole,
 } from "./apply-change.js";
 import { expirySecond } from "./index-kinds.js";
+import type { ItemRows } from "./item-rows.js";
 import { refuseIfFrozen } from "./versions.js";
 
 const NO_TABLE = encodeWriteResult({
@@ -50,21 +51,21 @@ const NO_TABLE = encodeWriteResult({
 
 const WHOLE_ENTRY: WriteRole = { number: 0, isCheck: false, isDecided: false, second: "own" };
 
-/** `context` has the values of `keysOfItemWrite`. */
 export function evaluateItemWrite(
   command: ItemWriteCommand | ExpireCommand,
   table: TableDefinition,
+  rows: ItemRows,
   context: WriteContext,
   services: ChangeServices,
   role = WHOLE_ENTRY,
 ): Evaluation {
-  const [row, statistics] = context.values;
+  const { item, statistics } = rows;
   if (isClosedTable(statistics)) return tableNotFound(statistics);
   const derived = adoptedDerivedData(statistics, table);
   if (derived === "outdated") return { kind: "tooEarly" };
-  const inputs = { table, itemKey: command.key, context, derived, role, services };
+  const inputs = { table, itemKey: command.key, rows, context, derived, role, services };
   try {
-    const stored = row && openItem(table, command.key, row);
+    const stored = item && openItem(table, command.key, item);
     if (command.kind === "expire")
       return new ItemWrite(deletionOf(command), table, stored).expire(command, inputs);
     if (!role.isCheck && !role.isDecided) refuseIfFrozen(table);

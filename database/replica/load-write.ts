@@ -24,9 +24,10 @@ import { lastLoadKey, statisticsKey } from "../records/record-key.js";
 import { isClosedTable } from "../records/table-statistics-record.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import { indexCountOf, type TableDefinition } from "../tables/table-definition.js";
-import { keysOfItemWrite, type ChangeServices } from "./apply-change.js";
+import type { ChangeServices } from "./apply-change.js";
 import { distinctKeys, Draft } from "./draft.js";
 import { bytesOfEffects } from "./entry-size.js";
+import { keysOfItemWrite, rowsInDraft } from "./item-rows.js";
 import { evaluateItemWrite } from "./item-write.js";
 import { isNewIndexRow } from "./prepared-write.js";
 
@@ -49,12 +50,13 @@ export function loadWrite(command: LoadCommand, tables: TableLookup, services: C
   return {
     keys,
     evaluate: (context) => {
-      const [statistics, last] = context.values;
+      const draft = new Draft(keys, context.values);
+      const statistics = draft.get(statisticsKey(tableId));
+      const last = draft.get(order.key);
       const isLate = last !== undefined && compareBytes(order.value, last) < 0;
       // The catalog is checked too, because an unsafe recovery can lose the final load.
       const isComplete = table.isLoading !== true && term !== FINAL_TERM;
       if (isLate || isComplete || isClosedTable(statistics)) return resultOnly({ kind: "refused" });
-      const draft = new Draft(keys, context.values);
       let bytes = 0;
       let count = 0;
       for (; count < puts.length && bytes < ENTRY_BYTES_MAX; count++) {
@@ -84,9 +86,15 @@ function effectsOf(
   context: WriteContext,
   services: ChangeServices,
 ): readonly Effect[] | undefined {
-  const values = keysOfItemWrite(put.key, table).map((key) => draft.get(key));
   const role = { number, isCheck: false, isDecided: true, second: "own" } as const;
-  const evaluation = evaluateItemWrite(put, table, { ...context, values }, services, role);
+  const evaluation = evaluateItemWrite(
+    put,
+    table,
+    rowsInDraft(draft, put.key, table),
+    context,
+    services,
+    role,
+  );
   if (evaluation.kind === "tooEarly") return undefined;
   if (evaluation.kind === "result") return [];
   const { effects } = evaluation;

@@ -59,9 +59,10 @@ import {
 import { decodeVersionRow } from "../records/version-record.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import { needsItems, type TableDefinition } from "../tables/table-definition.js";
-import { keysOfItemWrite, type ChangeServices, type WriteRole } from "./apply-change.js";
+import type { ChangeServices, WriteRole } from "./apply-change.js";
 import type { Draft } from "./draft.js";
 import { bytesOfEffects } from "./entry-size.js";
+import { keysOfItemWrite, rowsOfItemWrite } from "./item-rows.js";
 import { evaluateItemWrite, tableNotFound } from "./item-write.js";
 import { applyPrepared } from "./prepared-write.js";
 import { areRelated } from "../../core/partition-map.js";
@@ -323,7 +324,7 @@ export class TransactionWrite {
     // Retry later if rows are missing. This happens if the node did not know the table yet when it loaded them.
     if (!keys.every((key) => this.#draft.isLoaded(key))) return TOO_EARLY;
     const values = keys.map((key) => this.#draft.get(key));
-    return evaluateItemWrite(write, table, { ...this.#context, values }, this.#inputs, role);
+    return evaluateItemWrite(write, table, rowsOfItemWrite(values, table), this.#context, this.#inputs, role);
   }
 
   #granted(results: readonly Uint8Array[], clock: number): TransactionResult {

@@ -14,7 +14,7 @@ import {
 } from "../records/transaction-record.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import { distinctKeys, Draft } from "./draft.js";
-import { keysOfItemWrite } from "./apply-change.js";
+import { keysOfItemWrite } from "./item-rows.js";
 import { logged, resultOnly, TransactionWrite, type ParticipantInputs } from "./transaction-participant.js";
 
 export function participantWrite(command: TransactionCommand, inputs: ParticipantInputs): WriteCommand {

@@ -34,8 +34,8 @@ export const GLOBAL_MUTANTS: readonly Mutant[] = [
     "a received version raises the clock",
     patch(
       WRITE,
-      "const [stored] =",
-      "const read = services.changeRows.clusterMs; Object.assign(services.changeRows, { clusterMs: () => Math.max(read() ?? 0, row.version.timeMicros / 1_000) }); const [stored] =",
+      "const stored =",
+      "const read = services.changeRows.clusterMs; Object.assign(services.changeRows, { clusterMs: () => Math.max(read() ?? 0, row.version.timeMicros / 1_000) }); const stored =",
     ),
   ),
   mutant(
@@ -118,7 +118,11 @@ export const GLOBAL_MUTANTS: readonly Mutant[] = [
   mutant(
     "G14",
     "old items get no versions",
-    patch("database/replica/backfill-write.ts", "values[2 + items.length + i] !== undefined", "true"),
+    patch(
+      "database/replica/backfill-write.ts",
+      "loaded.get(versionKey(global.id, itemKey)) !== undefined",
+      "true",
+    ),
   ),
   mutant(
     "G14",
