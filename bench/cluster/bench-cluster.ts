@@ -32,15 +32,14 @@ export class BenchCluster {
   /** Sends requests to the nodes, authenticating as the administrator. */
   readonly connection: Connection;
   readonly #nodes: LocalNodes;
-  /** The indexes of the nodes that have been started. */
-  readonly #started: number[];
+  readonly #indexes: readonly number[];
   readonly #countsHeap: boolean;
 
-  private constructor(nodes: LocalNodes, count: number, usesTls: boolean, countsHeap: boolean) {
+  private constructor(nodes: LocalNodes, usesTls: boolean, countsHeap: boolean) {
     this.connection = Connection.of({ clusterSecretFile: nodes.secretFile }, { COVEY_TLS: String(usesTls) });
     this.#nodes = nodes;
     this.#countsHeap = countsHeap;
-    this.#started = Array.from({ length: count }, (_, i) => i);
+    this.#indexes = Array.from({ length: nodes.count }, (_, i) => i);
   }
 
   /**
@@ -50,8 +49,6 @@ export class BenchCluster {
    */
   static async start(options: {
     readonly nodes: number;
-    /** How many more nodes `addSpares` starts. */
-    readonly spares?: number;
     readonly nodeFlags: readonly string[];
     readonly build?: URL;
     readonly region?: string;
@@ -62,15 +59,14 @@ export class BenchCluster {
     /** Omit for a node's defaults on loopback. */
     readonly security?: Security | undefined;
   }): Promise<BenchCluster> {
-    const { nodes, spares = 0, nodeFlags, build = OWN_BUILD, security = DEFAULT_SECURITY } = options;
+    const { nodes, nodeFlags, build = OWN_BUILD, security = DEFAULT_SECURITY } = options;
     const { flags = [], countsHeap = false } = options;
     const manifest = new URL("../package.json", build);
     const { bin } = JSON.parse(await readFile(manifest, "utf8")) as { bin: { covey: string } };
     const program = fileURLToPath(new URL(bin.covey, manifest));
     const { V8_FLAGS } = (await import(new URL("node/v8-flags.js", build).href)) as typeof v8Flags;
     const started = await LocalNodes.start({
-      count: nodes + spares,
-      initialMembers: nodes,
+      count: nodes,
       ...(security.tls && { security: "full" }),
       ...(options.region !== undefined && { environment: { COVEY_REGION: options.region } }),
       flags: ["--auth", security.auth, "--encrypt-at-rest", String(security.encryptAtRest), ...flags],
@@ -79,22 +75,22 @@ export class BenchCluster {
       program: () => program,
       ignoresSignals: true,
     });
-    return new BenchCluster(started, nodes, security.tls, countsHeap);
+    return new BenchCluster(started, security.tls, countsHeap);
   }
 
   /** host:port of each node's DynamoDB endpoint. */
   get httpAddresses(): string[] {
-    return this.#started.map((i) => new URL(this.#nodes.http[i]!).host);
+    return this.#nodes.http.map((url) => new URL(url).host);
   }
 
   /** host:port of each node's gRPC endpoint. */
   get grpcAddresses(): string[] {
-    return this.#started.map((i) => this.#nodes.grpc[i]!);
+    return this.#indexes.map((i) => this.#nodes.grpc[i]!);
   }
 
   /** host:port of each node's admin port. */
   get adminAddresses(): string[] {
-    return this.#started.map((i) => new URL(this.#nodes.admin[i]!).host);
+    return this.#nodes.admin.map((url) => new URL(url).host);
   }
 
   dataDirectory(i: number): string {
@@ -102,7 +98,7 @@ export class BenchCluster {
   }
 
   get processIds(): number[] {
-    return this.#started.map((i) => this.#nodes.pid(i));
+    return this.#indexes.map((i) => this.#nodes.pid(i));
   }
 
   /** Returns the CA certificates and credentials that a client needs. Both are absent unless the nodes use TLS. */
@@ -147,7 +143,7 @@ export class BenchCluster {
   /** Returns the bytes that all nodes have allocated on their heaps, or NaN without `countsHeap`. Rejects if a node is gone. */
   async allocatedBytes(): Promise<number> {
     if (!this.#countsHeap) return NaN;
-    const replies = this.#started.map((i) => textOf(connect(heapSocket(this.#nodes.directory, i))));
+    const replies = this.#indexes.map((i) => textOf(connect(heapSocket(this.#nodes.directory, i))));
     return (await Promise.all(replies)).reduce((sum, reply) => sum + parseInt(reply), 0);
   }
 
@@ -155,16 +151,7 @@ export class BenchCluster {
   async restart(i: number): Promise<void> {
     await this.#nodes.ended(i);
     await this.#nodes.restart(i);
-    await Promise.all(this.#started.map((other) => this.#nodes.untilReady(other)));
-  }
-
-  /** Starts the spare nodes, which join the cluster. Resolves when they are ready, and rejects on timeout. */
-  async addSpares(): Promise<void> {
-    for (let i = this.#started.length; i < this.#nodes.count; i++) {
-      this.#nodes.launch(i);
-      this.#started.push(i);
-    }
-    await Promise.all(this.#started.map((i) => this.#nodes.untilReady(i)));
+    await Promise.all(this.#indexes.map((other) => this.#nodes.untilReady(other)));
   }
 
   /** Stops all nodes, which lets them write their profiles, and deletes their data. */

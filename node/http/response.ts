@@ -1,6 +1,6 @@
 /**
  * Writes HTTP responses. Headers are passed as one flat list, and head and body go out in one write. Both measurably
- * reduce the cost of a request (see bench/parts/http.ts).
+ * reduce the cost of a request (bench/parts/http.ts in release 0.2.0).
  *
  * Every response has the CRC32 of its body as sent. SDKs verify it and treat a mismatch as a broken connection.
  */
