@@ -4,7 +4,6 @@
  *
  *     node dist/bench/memory.js [gzip] [grpc] [unread] [queries]
  */
-import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   leaveUnread,
@@ -15,8 +14,8 @@ import {
 } from "./attacks/attacks.js";
 import { fillLarge, largeBatch, largeQuery } from "./attacks/large-items.js";
 import { BenchCluster } from "./cluster/bench-cluster.js";
+import { residentMebibytesOf } from "./profile/process-use.js";
 
-const MEBIBYTE = 1024 * 1024;
 const SAMPLE_MS = 20;
 /** How long an attack holds its connections. Memory is sampled again `AFTER_MS` later. */
 const HELD_MS = 5_000;
@@ -59,24 +58,20 @@ async function measure(name: string, attack: (cluster: BenchCluster) => Promise<
   try {
     await fillLarge(cluster.grpcAddresses);
     const pid = cluster.processIds[0]!;
-    const before = residentMebibytes(pid);
+    const resident = () => Math.round(residentMebibytesOf(pid));
+    const before = resident();
     let highest = before;
-    const sampling = setInterval(() => (highest = Math.max(highest, residentMebibytes(pid))), SAMPLE_MS);
+    const sampling = setInterval(() => (highest = Math.max(highest, resident())), SAMPLE_MS);
     const result = await attack(cluster);
     clearInterval(sampling);
     await sleep(AFTER_MS);
-    const after = residentMebibytes(pid);
+    const after = resident();
     console.log(
       `${name}: ${before} MiB before, ${highest} at the peak, ${after} after ${AFTER_MS / 1_000} s${result}`,
     );
   } finally {
     await cluster.stop();
   }
-}
-
-function residentMebibytes(pid: number): number {
-  const pages = Number(readFileSync(`/proc/${pid}/statm`, "utf8").split(" ")[1]);
-  return Math.round((pages * 4096) / MEBIBYTE);
 }
 
 function summary(statuses: ReadonlyMap<string, number>): string {

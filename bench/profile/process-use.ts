@@ -44,6 +44,11 @@ export function cpuMicrosecondsOf(processIds: readonly number[]): number {
   return nanoseconds / 1000;
 }
 
+/** Unlike `memoryOf`, this is cheap enough to call often. */
+export function residentMebibytesOf(processId: number): number {
+  return statIn(readFileSync(`/proc/${processId}/status`, "utf8"), "VmRSS") / KIBIBYTES_PER_MEBIBYTE;
+}
+
 export function memoryOf(processId: number): MemoryUse {
   const sums = readFileSync(`/proc/${processId}/smaps_rollup`, "utf8");
   const mebibytes = (name: string): number => statIn(sums, name) / KIBIBYTES_PER_MEBIBYTE;

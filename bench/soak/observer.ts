@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { resolveConfig } from "../../node/config/resolve.js";
+import { sumOf } from "../../test/end-to-end/support/metrics.js";
 import type { BenchCluster } from "../cluster/bench-cluster.js";
 import type { LoadResult } from "../load/load.js";
 import { stolenMicroseconds } from "../machine.js";
@@ -57,7 +58,7 @@ export class Observer {
     const worst = worstOf(
       (await Promise.all(this.#cluster.processIds.map((id) => this.#newSamples(id)))).flat(),
     );
-    const total = (name: string) => metricIn(pages.join("\n"), `covey_cache_${name}_total`);
+    const total = (name: string) => sumOf(pages.join("\n"), `covey_cache_${name}_total`);
     const before = this.#before;
     const now = {
       hits: total("hits"),
@@ -74,7 +75,7 @@ export class Observer {
       whole(load?.latencyMs.p99),
       whole(load?.errors),
       `${mebibytes(worst.residentBytes)}/${mebibytes(this.#budgetBytes)}`,
-      mebibytes(Math.max(...pages.map((page) => metricIn(page, "covey_cache_bytes")))),
+      mebibytes(Math.max(...pages.map((page) => sumOf(page, "covey_cache_bytes")))),
       whole((100 * hits) / (hits + now.misses - before.misses)),
       whole(now.evictions - before.evictions),
       ...[pause.ms, pause.runningMs, pause.waitingMs, worst.ownPauseMs, worst.gcMs].map(whole),
@@ -90,12 +91,6 @@ export class Observer {
     this.#linesRead.set(processId, lines.length);
     return fresh.map((line) => JSON.parse(line) as Sample);
   }
-}
-
-/** Returns a metric's value, summed over all labels. */
-function metricIn(page: string, name: string): number {
-  const lines = page.matchAll(new RegExp(`^${name}(?:\\{.*\\})? (\\S+)$`, "gm"));
-  return [...lines].reduce((sum, [, value]) => sum + Number(value), 0);
 }
 
 function whole(stat: number | undefined): string {

@@ -3,10 +3,10 @@
  * within a multiple of the configured limit, ordinary requests must still be served, and the memory must be released
  * afterwards.
  */
-import { readFileSync } from "node:fs";
 import { DynamoDBClient, GetItemCommand, PutItemCommand } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { fillLarge, LARGE_TABLE } from "../../../bench/attacks/large-items.js";
+import { residentMebibytesOf } from "../../../bench/profile/process-use.js";
 import { V8_FLAGS } from "../../../node/v8-flags.js";
 import { needs } from "../../harness/requirements.js";
 import { sdkClient } from "../support/message-table.js";
@@ -49,8 +49,7 @@ beforeAll(async () => {
 afterAll(() => client.destroy());
 
 function residentMebibytes(): number {
-  const [, resident] = /^VmRSS:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${nodes().pid(0)}/status`, "utf8"))!;
-  return Number(resident) / 1024;
+  return residentMebibytesOf(nodes().pid(0));
 }
 
 it(

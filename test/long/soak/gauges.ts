@@ -1,6 +1,7 @@
 /** What the soak test measures on a node, and how much each value may grow. */
-import { readdirSync, readFileSync, statfsSync, statSync } from "node:fs";
+import { readdirSync, statfsSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { residentMebibytesOf } from "../../../bench/profile/process-use.js";
 import type { Host } from "../../chaos/cluster/host.js";
 import { sumOf } from "../../end-to-end/support/metrics.js";
 
@@ -16,8 +17,7 @@ interface Gauge {
 
 export const GAUGES: Readonly<Record<string, Gauge>> = {
   "resident memory, MiB": {
-    read: ({ pid }) =>
-      Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))![1]) / 1024,
+    read: ({ pid }) => residentMebibytesOf(pid),
     limit: (middle) => 1.15 * middle,
   },
   // The next two gauges help explain resident memory. They drop at each garbage collection or flush, so their limits
