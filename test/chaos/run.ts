@@ -101,7 +101,7 @@ export async function run(options: RunOptions): Promise<RunResult> {
     const check = async (task: () => Promise<readonly string[]>): Promise<readonly string[]> => {
       if (violation !== undefined) return [];
       return task().catch((error: unknown) => {
-        violation = `${(error as Error).stack!}\n${cluster.logTails()}`;
+        violation = `${(error as Error).stack!}\n${cluster.nodes.logTails()}`;
         return [];
       });
     };

@@ -40,6 +40,11 @@ export interface LocalNodesOptions {
    * signature verification.
    */
   readonly security?: "none" | "full";
+  /**
+   * The nodes' names, if each runs on the host of that name in a test network. `wrapper` must enter the host, and a
+   * `Gateway` must mirror the ports that this process uses.
+   */
+  readonly hosts?: readonly string[];
   /** `COVEY_*` settings for every node. */
   readonly environment?: Readonly<Record<string, string>>;
   /** Limits that have no setting, such as timers that a test should not wait for. It is read at each start. */
@@ -99,7 +104,7 @@ export class LocalNodes {
   static async prepare(options: LocalNodesOptions): Promise<LocalNodes> {
     const directory = mkdtempSync(join(tmpdir(), "covey-nodes-"));
     try {
-      const { count = 3, initialMembers = count, disk } = options;
+      const { count = 3, initialMembers = count, disk, hosts } = options;
       const secretFile = options.security === "none" ? undefined : join(directory, SECRET_FILE_NAME);
       if (secretFile !== undefined) await ensureSecretFile(secretFile);
       const security = { secretFile, isSecure: options.security === "full", flags: options.flags ?? [] };
@@ -110,7 +115,7 @@ export class LocalNodes {
       const placed = plans.map((plan, i) =>
         disk === undefined ? plan : { ...plan, dataDirectory: join(disk(i), basename(directory)) },
       );
-      return new LocalNodes(options, directory, placed);
+      return new LocalNodes(options, directory, hosts === undefined ? placed : onHosts(placed, hosts));
     } catch (error) {
       rmSync(directory, { recursive: true, force: true });
       throw error;
@@ -224,17 +229,20 @@ export class LocalNodes {
   }
 
   /** Starts node `i` without waiting for it. Throws if it is already running. */
-  launch(i: number): void {
-    if (this.#children.has(i)) throw new Error(`node ${i} is running`);
-    this.#children.set(i, new Child(this.#command(i), this.#plans[i]!, this.#plans));
+  launch(i: number): Child {
+    if (this.isRunning(i)) throw new Error(`node ${i} is running`);
+    this.#children.get(i)?.log.close();
+    const child = new Child(this.#command(i), this.#plans[i]!, this.#plans);
+    this.#children.set(i, child);
+    return child;
   }
 
   /**
    * Waits for node `i`, which must have been started, to be ready. Rejects with the reason if it exits or times out.
    */
-  async untilReady(i: number): Promise<void> {
+  async untilReady(i: number, timeoutMs = READY_TIMEOUT_MS): Promise<void> {
     const child = this.#children.get(i)!;
-    const waitingFor = await child.untilReady(AbortSignal.timeout(READY_TIMEOUT_MS));
+    const waitingFor = await child.untilReady(AbortSignal.timeout(timeoutMs));
     if (!child.running) throw new Error(`node ${i} ended (${await child.ended}): ${child.log.reason()}`);
     if (waitingFor !== "") throw new Error(`node ${i} is not ready: ${waitingFor}`);
   }
@@ -298,8 +306,8 @@ export class LocalNodes {
     return readFileSync(this.#plans[i]!.logFile, "utf8");
   }
 
-  logTails(): string {
-    return this.#plans.map(({ name, logFile }) => `--- ${name}\n${tail(logFile)}`).join("\n");
+  logTails(lines = LOG_TAIL_LINES): string {
+    return this.#plans.map(({ name, logFile }) => `--- ${name}\n${tail(logFile, lines)}`).join("\n");
   }
 
   #url(port: number): string {
@@ -333,9 +341,18 @@ export class LocalNodes {
   }
 }
 
-function tail(path: string): string {
+function onHosts(plans: readonly NodePlan[], hosts: readonly string[]): NodePlan[] {
+  const seeds = plans.map(({ gossipPort }, i) => `${hosts[i]}:${gossipPort}`).join(",");
+  return plans.map(({ flags = [], ...plan }, i) => ({
+    ...plan,
+    name: hosts[i]!,
+    flags: ["--host", "0.0.0.0", "--advertise-host", hosts[i]!, "--seeds", seeds, ...flags],
+  }));
+}
+
+function tail(path: string, lines: number): string {
   try {
-    return readFileSync(path, "utf8").trimEnd().split("\n").slice(-LOG_TAIL_LINES).join("\n");
+    return readFileSync(path, "utf8").trimEnd().split("\n").slice(-lines).join("\n");
   } catch (error) {
     return `no log: ${(error as Error).message}`;
   }

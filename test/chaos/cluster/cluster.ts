@@ -1,24 +1,26 @@
 /**
- * The cluster under test, made of hosts on a private network. Some bootstrap the cluster and the rest are spares that
- * can join later. All faults are injected through this class, and everything is cleaned up when the process exits.
+ * The cluster under test: `LocalNodes` on hosts of a private network. Some bootstrap the cluster and the rest are spares
+ * that can join later. All faults are injected through this class, and everything is cleaned up when the process exits.
  */
-import { mkdirSync, readFileSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { administratorKey } from "../../../access/secret/administrator.js";
-import { parseSecrets } from "../../../access/secret/cluster-secret.js";
-import { authorityCertificates } from "../../../access/tls/authority.js";
-import { ensureSecretFile } from "../../../node/security/secret-file.js";
+import { LOCAL_HOST } from "../../../cli/local-cluster/plan.js";
+import { V8_FLAGS } from "../../../node/v8-flags.js";
 import { adminPage } from "../../support/admin-page.js";
 import { faketimeLibrary, removeFaketimeFiles } from "../../support/faketime.js";
-import { TemporaryDirectory } from "../../support/guard.js";
+import { LocalNodes, MAIN } from "../../support/local-nodes.js";
+import { LoopDisk } from "../../support/loop-disk.js";
 import { signIn, type Access } from "../../support/signed-fetch.js";
 import { SyncShim } from "../../support/sync-shim.js";
 import { Gateway } from "../../support/network/gateway.js";
 import { Network } from "../../support/network/network.js";
-import { until } from "../../end-to-end/support/waiting.js";
-import { Host } from "./host.js";
+import { clockFile, Host } from "./host.js";
 
-const PORTS = { http: 8000, grpc: 7000, admin: 8080, gossip: 7946 };
+/** The disk images are sparse, so only written data takes up space. */
+const DISK_BYTES = 2048 * 1024 * 1024;
+/** Maximum delay before a clock jump takes effect. libfaketime caches the clock file for this long. */
+const CLOCK_CACHE_SECONDS = 1;
+const OBJECT_STORE = "buckets";
 const PROBE_TIMEOUT_MS = 3_000;
 /**
  * The host that runs the clients and operator commands. A fault cuts this host's links only if it targets the host
@@ -33,7 +35,7 @@ export interface ClusterOptions {
   readonly partitions: number;
   /** `COVEY_*` settings for every node. */
   readonly settings?: Readonly<Record<string, string>>;
-  /** See `HostOptions`. */
+  /** The bundled program to run. Defaults to this repository's. */
   readonly build?: string | undefined;
   /**
    * Makes it a secured cluster with an object store, on a network that it shares with other regions. The network must
@@ -49,74 +51,90 @@ export interface NodeReport {
 }
 
 export class Cluster {
+  /** Their HTTP and admin URLs lead through `CLIENT_HOST`. */
+  readonly nodes: LocalNodes;
   readonly network: Network;
-  readonly shim: SyncShim;
-  readonly #directory = new TemporaryDirectory("covey-chaos-");
-  /** These two paths exist only if the option `region` is set. */
-  readonly secretFile = join(this.#directory.path, "cluster-secret");
-  readonly objectStore = join(this.#directory.path, "buckets");
+  /** It exists only if the option `region` is set. */
+  readonly objectStore: string;
+  readonly #shim: SyncShim;
   readonly #isRegion: boolean;
-  readonly #hosts = new Map<string, Host>();
+  readonly #hosts: ReadonlyMap<string, Host>;
   readonly #gateway: Gateway;
-  readonly #admin = new Map<string, string>();
 
   /** Starts the cluster and resolves when all bootstrap nodes are ready. */
   static async start(options: ClusterOptions): Promise<Cluster> {
-    const cluster = new Cluster(options);
+    const cluster = await Cluster.#prepare(options);
+    const { nodes, names, access } = cluster;
     try {
-      for (const name of cluster.names) cluster.#admin.set(name, await cluster.localUrl(name, "admin"));
-      if (cluster.#isRegion) {
+      for (const [i, name] of names.entries())
+        for (const url of [nodes.http[i]!, nodes.admin[i]!])
+          await cluster.#gateway.mirror(Number(new URL(url).port), name);
+      if (access !== undefined) {
         mkdirSync(cluster.objectStore);
-        await ensureSecretFile(cluster.secretFile);
-        signIn([...cluster.#admin.values()], cluster.access!);
+        signIn(nodes.admin, access);
       }
-      const initialMembers = cluster.names.slice(0, options.initialMembers);
+      const initialMembers = names.slice(0, options.initialMembers);
       for (const name of initialMembers) cluster.host(name).launch();
       await cluster.untilReady(initialMembers);
       return cluster;
     } catch (error) {
-      const failure = new Error(`${String(error)}\n${cluster.logTails()}`, { cause: error });
+      const failure = new Error(`${String(error)}\n${nodes.logTails()}`, { cause: error });
       await cluster.remove();
       throw failure;
     }
   }
 
-  private constructor({ initialMembers, spares, partitions, settings = {}, build, region }: ClusterOptions) {
-    const names = Array.from(
-      { length: initialMembers + spares },
-      (_, i) => `${region?.name ?? "node"}-${i + 1}`,
-    );
-    this.shim = new SyncShim();
-    this.#isRegion = region !== undefined;
-    this.network = region?.network ?? new Network([CLIENT_HOST]);
-    for (const name of names) this.network.add(name);
-    this.#gateway = new Gateway(this.network, CLIENT_HOST);
+  static async #prepare(options: ClusterOptions): Promise<Cluster> {
+    const { initialMembers, spares, partitions, settings, build = MAIN, region } = options;
+    const count = initialMembers + spares;
+    const names = Array.from({ length: count }, (_, i) => `${region?.name ?? "node"}-${i + 1}`);
+    const network = region?.network ?? new Network([CLIENT_HOST]);
+    for (const name of names) network.add(name);
+    const disks = names.map(() => new LoopDisk({ bytes: DISK_BYTES }));
+    const shim = new SyncShim();
     const clockLibrary = faketimeLibrary("libfaketimeMT")!;
-    for (const [i, name] of names.entries()) {
-      const { LD_PRELOAD, SYNC_CONTROL } = this.shim.environment(i);
-      const environment = {
-        LD_PRELOAD: `${LD_PRELOAD}:${clockLibrary}`,
-        SYNC_CONTROL,
-        COVEY_NAME: name,
-        COVEY_EXPECT: String(i < initialMembers ? initialMembers : 0),
-        COVEY_PARTITIONS: String(partitions),
-        COVEY_SEEDS: names.map((seed) => `${seed}:${PORTS.gossip}`).join(","),
-        COVEY_ADVERTISE_HOST: name,
-        ...(region === undefined
-          ? { COVEY_INSECURE: "true" }
-          : {
-              COVEY_REGION: region.name,
-              COVEY_CLUSTER_SECRET_FILE: this.secretFile,
-              COVEY_OBJECT_STORE: this.objectStore,
-              COVEY_AUDIT_LOG_FILE: join(this.#directory.path, `${name}.audit`),
-            }),
-        COVEY_HOST: "0.0.0.0",
-        ...settings,
-      };
-      const { network } = this;
-      const directory = this.#directory.path;
-      this.#hosts.set(name, new Host({ name, network, directory, environment, ...(build && { build }) }));
-    }
+    const environmentOf = (i: number, directory: string) => ({
+      ...shim.environment(i),
+      LD_PRELOAD: `${shim.environment(i).LD_PRELOAD}:${clockLibrary}`,
+      FAKETIME_TIMESTAMP_FILE: clockFile(directory, i),
+      FAKETIME_CACHE_DURATION: CLOCK_CACHE_SECONDS,
+      FAKETIME_DONT_FAKE_MONOTONIC: 1,
+      COVEY_PARTITIONS: partitions,
+      ...(region === undefined
+        ? { COVEY_INSECURE: true }
+        : {
+            COVEY_REGION: region.name,
+            COVEY_OBJECT_STORE: join(directory, OBJECT_STORE),
+            COVEY_AUDIT_LOG_FILE: join(directory, `${names[i]}.audit`),
+          }),
+      ...settings,
+    });
+    const nodes = await LocalNodes.prepare({
+      count,
+      initialMembers,
+      hosts: names,
+      security: region === undefined ? "none" : "full",
+      nodeFlags: V8_FLAGS,
+      program: () => build,
+      disk: (i) => disks[i]!.path,
+      wrapper: (i, directory) => [
+        ...network.command(names[i]!),
+        "env",
+        ...Object.entries(environmentOf(i, directory)).map(([name, value]) => `${name}=${value}`),
+      ],
+    });
+    const hosts = names.map((name, i) => new Host(name, disks[i]!, nodes, i));
+    return new Cluster(nodes, hosts, network, shim, region !== undefined);
+  }
+
+  private constructor(nodes: LocalNodes, hosts: Host[], network: Network, shim: SyncShim, isRegion: boolean) {
+    this.nodes = nodes;
+    this.network = network;
+    this.objectStore = join(nodes.directory, OBJECT_STORE);
+    this.#shim = shim;
+    this.#isRegion = isRegion;
+    this.#hosts = new Map(hosts.map((host) => [host.name, host]));
+    this.#gateway = new Gateway(network, CLIENT_HOST);
   }
 
   get names(): readonly string[] {
@@ -129,9 +147,7 @@ export class Cluster {
 
   /** The administrator's access to a secured cluster. */
   get access(): Access | undefined {
-    if (!this.#isRegion) return undefined;
-    const secrets = parseSecrets(readFileSync(this.secretFile, "utf8"));
-    return { ca: authorityCertificates(secrets), credentials: administratorKey(secrets[0]!) };
+    return this.#isRegion ? { ca: this.nodes.ca, credentials: this.nodes.credentials } : undefined;
   }
 
   host(name: string): Host {
@@ -140,30 +156,24 @@ export class Cluster {
 
   /** Makes a node's syncs slow down or fail. */
   controlSyncs(name: string, fault: Parameters<SyncShim["control"]>[1]): void {
-    this.shim.control(this.names.indexOf(name), fault);
+    this.#shim.control(this.names.indexOf(name), fault);
   }
 
   /** Returns how many of a node's syncs were delayed or failed. */
   syncsHit(name: string): number {
-    return this.shim.hits(this.names.indexOf(name));
+    return this.#shim.hits(this.names.indexOf(name));
   }
 
   /** Returns the URL at which this process can reach a node's admin port. */
   admin(name: string): string {
-    return this.#admin.get(name)!;
-  }
-
-  /** Forwards a local port to a node's port, and resolves to its URL. */
-  async localUrl(name: string, port: "http" | "admin"): Promise<string> {
-    return this.#url(await this.#gateway.to(name, PORTS[port]));
+    return this.nodes.admin[this.names.indexOf(name)]!;
   }
 
   /** Returns the nodes' client endpoints on the cluster's network. */
   endpoints(names: readonly string[]): { readonly http: string[]; readonly grpc: string[] } {
-    return {
-      http: names.map((name) => this.#url(`${name}:${PORTS.http}`)),
-      grpc: names.map((name) => `${name}:${PORTS.grpc}`),
-    };
+    const onHosts = (addresses: readonly string[]) =>
+      names.map((name) => addresses[this.names.indexOf(name)]!.replace(LOCAL_HOST, name));
+    return { http: onHosts(this.nodes.http), grpc: onHosts(this.nodes.grpc) };
   }
 
   /** Returns the reason that a node is not ready, or "" if it is ready. */
@@ -182,17 +192,7 @@ export class Cluster {
    * not ready.
    */
   async untilReady(names: readonly string[], waitMs?: number): Promise<void> {
-    for (const name of names) {
-      let reason = "";
-      const isReady = async (): Promise<boolean> => {
-        reason = await this.readiness(name);
-        if (reason.startsWith("ended")) throw new Error(`${name} ${reason}`);
-        return reason === "";
-      };
-      await until(`${name} is ready`, isReady, waitMs).catch((error: unknown) => {
-        throw new Error(`${String(error)}: ${reason}`, { cause: error });
-      });
-    }
+    for (const name of names) await this.host(name).untilReady(waitMs);
   }
 
   /** Starts a stopped node and resolves when it is ready. */
@@ -210,24 +210,13 @@ export class Cluster {
     return Date.parse((await this.#probe(name, "livez")).headers.get("date")!);
   }
 
-  logTails(lines = 15): string {
-    return this.names
-      .filter((name) => this.host(name).log !== "")
-      .map((name) => `--- ${name}\n${this.host(name).log.trimEnd().split("\n").slice(-lines).join("\n")}`)
-      .join("\n");
-  }
-
   async remove(): Promise<void> {
     this.#gateway.close();
-    await Promise.all([...this.#hosts.values()].map((host) => host.remove()));
+    await this.nodes.remove();
+    await Promise.all([...this.#hosts.values()].map(({ disk }) => disk.remove()));
     removeFaketimeFiles();
     if (!this.#isRegion) await this.network.remove();
-    await this.shim.remove();
-    await this.#directory.remove();
-  }
-
-  #url(address: string): string {
-    return `${this.#isRegion ? "https" : "http"}://${address}`;
+    await this.#shim.remove();
   }
 
   #probe(name: string, page: string): Promise<Response> {

@@ -56,8 +56,8 @@ function usedBytes({ disk }: Host): number {
 }
 
 /** Returns the size of RocksDB's write-ahead log and info log. Both grow up to a limit and then start over. */
-function rocksLogBytes({ disk }: Host): number {
-  const folder = join(disk.path, "data/store/rocksdb");
+function rocksLogBytes({ dataDirectory }: Host): number {
+  const folder = join(dataDirectory, "store/rocksdb");
   return readdirSync(folder)
     .filter((name) => name.endsWith(".log") || name === "LOG")
     .reduce(

@@ -29,17 +29,18 @@ export async function operate(
   for (let round = 0; !signal.aborted; round++) {
     const second = await untilRestorable(regions[0]!.db, LEDGER);
     await Promise.all(regions.map(split));
-    const { cluster, members, spares, admin } = regions[round % regions.length]!;
+    const { cluster, members, spares } = regions[round % regions.length]!;
     for (const { name, carryOut } of TOPOLOGY_CHANGES)
       say(`${name}: ${await carryOut(cluster, members, spares)}`);
     // Retry, because a key rotation fails while any node is down.
-    await eventually(() => ask(admin[0]!, "/keys/rotate", { table: DOCUMENTS }));
+    await eventually(() => ask(cluster.nodes.admin[0]!, "/keys/rotate", { table: DOCUMENTS }));
     say(`restore: ${await whenStoreIsUsable(() => ledger.checkRestore(second))}`);
     say(`export and bulk load: ${await ledger.checkPoint(await exportAndLoad(regions[0]!, second), second)}`);
   }
 }
 
-async function split({ name, admin: [admin], members }: Region): Promise<void> {
+async function split({ name, cluster, members }: Region): Promise<void> {
+  const [admin] = cluster.nodes.admin;
   const topology = () => eventually(() => ask<RouteOutput<"topology">>(admin!, "/topology"));
   const { length } = (await topology()).partitions;
   if (length === PARTITIONS_MAX) return;

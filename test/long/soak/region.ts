@@ -24,10 +24,6 @@ export interface Region {
   /** The permanent nodes. No fault restarts the first one, so that a leak has time to show. */
   readonly members: readonly string[];
   readonly spares: readonly string[];
-  /** Local URLs that forward to the members. */
-  readonly admin: readonly string[];
-  readonly http: readonly string[];
-  readonly secretFile: string;
   readonly db: DynamoDB;
   /** Number of failed requests sent through `db`, by operation and error. Each retry counts separately. */
   readonly failures: Readonly<Record<string, number>>;
@@ -41,23 +37,11 @@ export async function startRegion(network: Network, name: string, partitions: nu
     settings: SETTINGS,
     region: { name, network },
   });
-  const { names, secretFile, objectStore, access } = cluster;
+  const { names, nodes, objectStore, access } = cluster;
   mkdirSync(join(objectStore, "exports"));
   const members = names.slice(0, MEMBERS);
-  const http = await Promise.all(members.map((member) => cluster.localUrl(member, "http")));
-  const admin = members.map((member) => cluster.admin(member));
-  const db = balancedClient(http, access);
-  return {
-    name,
-    cluster,
-    members,
-    spares: names.slice(MEMBERS),
-    admin,
-    http,
-    secretFile,
-    db,
-    failures: countFailures(db),
-  };
+  const db = balancedClient(nodes.http.slice(0, MEMBERS), access);
+  return { name, cluster, members, spares: names.slice(MEMBERS), db, failures: countFailures(db) };
 }
 
 function countFailures(db: DynamoDB): Region["failures"] {

@@ -54,8 +54,11 @@ it(
     await Promise.all([LEDGER, DOCUMENTS].map((table) => addReplica(us.db, table, eu.name)));
     await Promise.all([enableRecovery(us.db, LEDGER), enableRecovery(eu.db, DOCUMENTS)]);
     const loads = await Promise.all(
-      regions.map(({ cluster, members, secretFile }) =>
-        Load.start(cluster, members, { pauseFactor: 15, sinkFlags: ["--cluster-secret-file", secretFile] }),
+      regions.map(({ cluster, members }) =>
+        Load.start(cluster, members, {
+          pauseFactor: 15,
+          sinkFlags: ["--cluster-secret-file", cluster.nodes.secretFile],
+        }),
       ),
     );
     const writers = [
@@ -115,7 +118,7 @@ async function startRegions(): Promise<[Region, Region]> {
   ]);
   onTestFinished(async ({ task }) => {
     if (task.result?.state === "fail")
-      writeFileSync("soak.log", [us, eu].map(({ cluster }) => cluster.logTails(Infinity)).join("\n"));
+      writeFileSync("soak.log", [us, eu].map(({ cluster }) => cluster.nodes.logTails(Infinity)).join("\n"));
     for (const { db, cluster } of [us, eu]) {
       db.destroy();
       await cluster.remove();
@@ -124,7 +127,9 @@ async function startRegions(): Promise<[Region, Region]> {
   const urlsOf = ({ cluster, members }: Region) => cluster.endpoints(members).http.join();
   await Program.run(
     MAIN,
-    `region link --tables * --url ${urlsOf(us)} --peer-url ${urlsOf(eu)} ${pairFlags(us, eu)}`.split(" "),
+    `region link --tables * --url ${urlsOf(us)} --peer-url ${urlsOf(eu)} ${pairFlags(us.cluster.nodes, eu.cluster.nodes)}`.split(
+      " ",
+    ),
   );
   return [us, eu];
 }
@@ -133,10 +138,10 @@ async function startRegions(): Promise<[Region, Region]> {
 async function sample(regions: readonly Region[], signal: AbortSignal): Promise<Map<string, Point[][]>> {
   const panels = new Map(Object.keys(GAUGES).map((name) => [name, regions.map((): Point[] => [])]));
   for (; !signal.aborted; await delay(SAMPLE_MS)) {
-    for (const [i, { cluster, members, admin }] of regions.entries()) {
+    for (const [i, { cluster, members }] of regions.entries()) {
       // Retry, because a fault may have frozen the node.
       const metrics = await eventually(async () => {
-        const page = await adminPage(`${admin[0]}/metrics`);
+        const page = await adminPage(`${cluster.nodes.admin[0]}/metrics`);
         expect(page.status).toBe(200);
         return await page.text();
       });

@@ -36,9 +36,9 @@ export class Gateway {
     return `127.0.0.1:${await known}`;
   }
 
-  /** Forwards a local port to the same port on the loopback address of the gateway's host. Rejects if it is in use. */
-  async mirror(port: number): Promise<void> {
-    await this.#listen("127.0.0.1", port, port);
+  /** Forwards a local port to the same port of `host`, by default the gateway's own. Rejects if it is in use. */
+  async mirror(port: number, host = "127.0.0.1"): Promise<void> {
+    await this.#listen(host, port, port);
   }
 
   close(): void {
