@@ -85,6 +85,13 @@ export class ByteWriter {
     return this.varint(bytes.length).raw(bytes);
   }
 
+  /** Writes a count, and then that many length-prefixed byte strings. */
+  bytesList(list: readonly Uint8Array[]): this {
+    this.varint(list.length);
+    for (const bytes of list) this.bytes(bytes);
+    return this;
+  }
+
   /** Writes a length-prefixed UTF-8 string. */
   string(text: string): this {
     if (text.length <= SHORT_STRING) {
@@ -246,6 +253,10 @@ export class ByteReader {
 
   bytes(): Buffer {
     return this.raw(this.varint());
+  }
+
+  bytesList(): Buffer[] {
+    return Array.from({ length: this.count() }, () => this.bytes());
   }
 
   string(): string {

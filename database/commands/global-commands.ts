@@ -91,9 +91,7 @@ export function encodeGlobalCommand(command: GlobalCommand, lookup?: LookupKey):
     case "advance":
       return writer.uint48(command.region).bytes(command.sent).bytes(command.complete).finish();
     case "collect":
-      writer.varint(command.keys.length);
-      for (const key of command.keys) writer.bytes(key);
-      return writer.finish();
+      return writer.bytesList(command.keys).finish();
   }
 }
 
@@ -120,7 +118,7 @@ export function readGlobalCommand(
         complete: reader.bytes(),
       };
     case WriteCode.collect:
-      return { kind: "collect", ...at, keys: Array.from({ length: reader.count() }, () => reader.bytes()) };
+      return { kind: "collect", ...at, keys: reader.bytesList() };
   }
 }
 

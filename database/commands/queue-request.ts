@@ -75,13 +75,7 @@ export function readQueueRequest(kind: QueueRequest["kind"], reader: ByteReader)
 }
 
 export function encodeQueuePage({ last, isEnd, isLogged, rows }: QueuePage): Uint8Array {
-  const writer = new ByteWriter(1024)
-    .bytes(last)
-    .byte(Number(isEnd))
-    .byte(Number(isLogged))
-    .varint(rows.length);
-  for (const row of rows) writer.bytes(row);
-  return writer.finish();
+  return new ByteWriter(1024).bytes(last).byte(Number(isEnd)).byte(Number(isLogged)).bytesList(rows).finish();
 }
 
 export function decodeQueuePage(bytes: Uint8Array): QueuePage {
@@ -91,7 +85,7 @@ export function decodeQueuePage(bytes: Uint8Array): QueuePage {
     last: Uint8Array.from(reader.bytes()),
     isEnd: reader.byte() === 1,
     isLogged: reader.byte() === 1,
-    rows: Array.from({ length: reader.count() }, () => reader.bytes()),
+    rows: reader.bytesList(),
   };
 }
 

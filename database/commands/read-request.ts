@@ -127,8 +127,7 @@ export function encodeReadRequest(request: ReadRequest): Uint8Array {
     case "get": {
       const writer = new ByteWriter(128).byte(ReadCode.get);
       writeClauses(writer, request.clauses);
-      writer.varint(request.keys.length);
-      for (const key of request.keys) writer.bytes(key);
+      writer.bytesList(request.keys);
       if (request.asksForLocks === true) writer.byte(1);
       return writer.finish();
     }
@@ -174,11 +173,8 @@ export function encodeReadRequest(request: ReadRequest): Uint8Array {
         .uint32(request.tableId)
         .varint(request.derivedId)
         .finish();
-    case "delivery": {
-      const writer = new ByteWriter(128).byte(ReadCode.delivery).varint(request.keys.length);
-      for (const key of request.keys) writer.bytes(key);
-      return writer.finish();
-    }
+    case "delivery":
+      return new ByteWriter(128).byte(ReadCode.delivery).bytesList(request.keys).finish();
     case "candidates":
       return encodeCandidatesRequest(request);
     case "otherHalf":
@@ -205,7 +201,7 @@ export function decodeReadRequest(bytes: Uint8Array): ReadRequest {
   switch (code) {
     case ReadCode.get: {
       const clauses = readClauses(reader);
-      const keys = Array.from({ length: reader.count() }, () => reader.bytes());
+      const keys = reader.bytesList();
       return { kind: "get", keys, clauses, ...(!reader.atEnd && { asksForLocks: true }) };
     }
     case ReadCode.page: {
@@ -241,7 +237,7 @@ export function decodeReadRequest(bytes: Uint8Array): ReadRequest {
     case ReadCode.derived:
       return { kind: "derived", tableId: reader.uint32(), derivedId: reader.varint() };
     case ReadCode.delivery:
-      return { kind: "delivery", keys: Array.from({ length: reader.count() }, () => reader.bytes()) };
+      return { kind: "delivery", keys: reader.bytesList() };
     case ReadCode.candidates:
       return readCandidatesRequest(reader);
     case ReadCode.otherHalf:

@@ -111,14 +111,11 @@ export function decodeStats(bytes: Uint8Array): readonly ItemStats[] {
 }
 
 export function encodeKeys(keys: readonly Uint8Array[]): Uint8Array {
-  const writer = new ByteWriter(1024).varint(keys.length);
-  for (const key of keys) writer.bytes(key);
-  return writer.finish();
+  return new ByteWriter(1024).bytesList(keys).finish();
 }
 
 export function decodeKeys(bytes: Uint8Array): readonly Uint8Array[] {
-  const reader = new ByteReader(bytes);
-  return Array.from({ length: reader.count() }, () => reader.bytes());
+  return new ByteReader(bytes).bytesList();
 }
 
 /** Encodes the result of a `delivery` request: 1 if the rows have been delivered, and 0 if the wait ended first. */

@@ -24,13 +24,12 @@ export interface ResealResult {
 }
 
 export function encodeReseal({ tableId, keyId, keys }: ResealCommand): Uint8Array {
-  const writer = new ByteWriter(16 + 64 * keys.length)
+  return new ByteWriter(16 + 64 * keys.length)
     .byte(WriteCode.reseal)
     .uint32(tableId)
     .uint32(keyId)
-    .varint(keys.length);
-  for (const key of keys) writer.bytes(key);
-  return writer.finish();
+    .bytesList(keys)
+    .finish();
 }
 
 /** Decodes the fields after the command code. */
@@ -39,7 +38,7 @@ export function readReseal(reader: ByteReader): ResealCommand {
     kind: "reseal",
     tableId: reader.uint32(),
     keyId: reader.uint32(),
-    keys: Array.from({ length: reader.count() }, () => reader.bytes()),
+    keys: reader.bytesList(),
   };
 }
 

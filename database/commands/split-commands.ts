@@ -54,15 +54,13 @@ export function decodeSealTime(result: Uint8Array): number | undefined {
 }
 
 export function encodeSweepHalf({ keys, isLast }: SweepHalfCommand): Uint8Array {
-  const writer = new ByteWriter(1024).byte(WriteCode.sweepHalf).byte(Number(isLast)).varint(keys.length);
-  for (const key of keys) writer.bytes(key);
-  return writer.finish();
+  return new ByteWriter(1024).byte(WriteCode.sweepHalf).byte(Number(isLast)).bytesList(keys).finish();
 }
 
 /** Decodes the fields after the command code. */
 export function readSweepHalf(reader: ByteReader): SweepHalfCommand {
   const isLast = reader.byte() === 1;
-  return { kind: "sweepHalf", isLast, keys: Array.from({ length: reader.count() }, () => reader.bytes()) };
+  return { kind: "sweepHalf", isLast, keys: reader.bytesList() };
 }
 
 export function encodeOtherHalf({ gte }: OtherHalfRequest): Uint8Array {

@@ -137,10 +137,10 @@ export function encodeTransaction(command: TransactionCommand): Uint8Array {
       return writeActions(writer, command.actions).finish();
     case "decide":
       writePlaces(writeAttempt(writer.raw(command.hash), command.attempt), command.places);
-      return writeKeys(writer.varint(command.clock), command.keys).finish();
+      return writer.varint(command.clock).bytesList(command.keys).finish();
     case "finish":
       writeAttempt(writer, command.attempt).varint(command.index).varint(command.second);
-      return writeKeys(writer, command.keys).finish();
+      return writer.bytesList(command.keys).finish();
     case "settle":
       return writeAttempt(writer, command.attempt).finish();
     case "refuse":
@@ -182,7 +182,7 @@ export function readTransaction(reader: ByteReader): TransactionCommand {
         attempt: readAttempt(reader),
         places: readPlaces(reader),
         clock: reader.varint(),
-        keys: readKeys(reader),
+        keys: reader.bytesList(),
       };
     case "finish":
       return {
@@ -191,7 +191,7 @@ export function readTransaction(reader: ByteReader): TransactionCommand {
         attempt: readAttempt(reader),
         index: reader.varint(),
         second: reader.varint(),
-        keys: readKeys(reader),
+        keys: reader.bytesList(),
       };
     case "settle":
       return { ...common, step, attempt: readAttempt(reader) };
@@ -226,14 +226,4 @@ function readActions(reader: ByteReader): readonly TransactionAction[] {
     isCheck: reader.byte() === 1,
     write: decodeItemCommand(reader.bytes()),
   }));
-}
-
-function writeKeys(writer: ByteWriter, keys: readonly Uint8Array[]): ByteWriter {
-  writer.varint(keys.length);
-  for (const key of keys) writer.bytes(key);
-  return writer;
-}
-
-function readKeys(reader: ByteReader): readonly Uint8Array[] {
-  return Array.from({ length: reader.count() }, () => reader.bytes());
 }

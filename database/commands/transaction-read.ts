@@ -46,9 +46,7 @@ export function encodeTransactionRead(request: TransactionRead): Uint8Array {
   const writer = new ByteWriter(128).byte(ReadCode.transaction).byte(Kind[request.kind]);
   if (request.kind !== "inspect") return writer.string(request.token).finish();
   writeClauses(writer.byte(request.showsItems ? 1 : 0), request.clauses);
-  writer.varint(request.keys.length);
-  for (const key of request.keys) writer.bytes(key);
-  return writer.finish();
+  return writer.bytesList(request.keys).finish();
 }
 
 /** Decodes the fields after the request code. */
@@ -62,7 +60,7 @@ export function readTransactionRead(reader: ByteReader): TransactionRead {
     kind: "inspect",
     showsItems,
     clauses,
-    keys: Array.from({ length: reader.count() }, () => reader.bytes()),
+    keys: reader.bytesList(),
   };
 }
 

@@ -75,7 +75,7 @@ export function encodeTransactionResult(result: TransactionResult): Uint8Array {
         .byte(result.isGranted ? 1 : 0)
         .varint(result.index)
         .varint(result.clock);
-      return writeList(writer, result.results).finish();
+      return writer.bytesList(result.results).finish();
     case "committed":
       writer.raw(result.hash).byte(result.attempt === undefined ? 0 : 1);
       if (result.attempt !== undefined) writeAttempt(writer, result.attempt);
@@ -104,7 +104,7 @@ export function decodeTransactionResult(bytes: Uint8Array): TransactionResult {
         isGranted: reader.byte() === 1,
         index: reader.varint(),
         clock: reader.varint(),
-        results: readList(reader),
+        results: reader.bytesList(),
       };
     case "committed":
       return {
@@ -129,7 +129,7 @@ export function decodeTransactionResult(bytes: Uint8Array): TransactionResult {
 
 /** Encodes the results of a request's actions, in request order, as one byte string. */
 export function encodeReasons(results: readonly Uint8Array[]): Uint8Array {
-  return writeList(new ByteWriter(256), results).finish();
+  return new ByteWriter(256).bytesList(results).finish();
 }
 
 /** Strips the items from `conditionFailed` results. */
@@ -141,15 +141,5 @@ export function withoutItems(results: readonly Uint8Array[]): readonly Uint8Arra
 }
 
 export function decodeReasons(reasons: Uint8Array): readonly Uint8Array[] {
-  return readList(new ByteReader(reasons));
-}
-
-function writeList(writer: ByteWriter, elements: readonly Uint8Array[]): ByteWriter {
-  writer.varint(elements.length);
-  for (const element of elements) writer.bytes(element);
-  return writer;
-}
-
-function readList(reader: ByteReader): readonly Uint8Array[] {
-  return Array.from({ length: reader.count() }, () => reader.bytes());
+  return new ByteReader(reasons).bytesList();
 }

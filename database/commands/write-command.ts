@@ -97,11 +97,8 @@ export function encodeCommand(command: DatabaseCommand): Uint8Array {
       return encodeItemCommand(command);
     case "compactPut":
       return encodeCompactPut(command);
-    case "sweep": {
-      const writer = new ByteWriter(1024).byte(WriteCode.sweep).varint(command.keys.length);
-      for (const key of command.keys) writer.bytes(key);
-      return writer.finish();
-    }
+    case "sweep":
+      return new ByteWriter(1024).byte(WriteCode.sweep).bytesList(command.keys).finish();
     case "close":
       return writeTableIds(new ByteWriter(8).byte(WriteCode.close), command.tableIds).finish();
     case "expire":
@@ -148,10 +145,8 @@ export function decodeCommand(bytes: Uint8Array): DatabaseCommand {
       return decodeItemCommand(bytes);
     case WriteCode.compactPut:
       return readCompactPut(reader);
-    case WriteCode.sweep: {
-      const keys = Array.from({ length: reader.count() }, () => reader.bytes());
-      return { kind: "sweep", keys };
-    }
+    case WriteCode.sweep:
+      return { kind: "sweep", keys: reader.bytesList() };
     case WriteCode.close:
       return { kind: "close", tableIds: readTableIds(reader) };
     case WriteCode.expire:

@@ -10,6 +10,7 @@ import {
   type StreamView,
 } from "../tables/derived-data.js";
 import type { TableDefinition } from "../tables/table-definition.js";
+import { invalid } from "./problems.js";
 
 export interface StreamSpecification {
   readonly StreamEnabled: boolean;
@@ -84,8 +85,4 @@ export function changedStream(
     );
   }
   return addStream(derived, view, change);
-}
-
-function invalid(what: string): CoveyError {
-  return validationError(`One or more parameter values were invalid: ${what}`);
 }

@@ -1,9 +1,9 @@
-import { validationError, type CoveyError } from "../../../core/errors.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
 import { decodeStreamPlace, type StreamSeekResult } from "../../commands/stream-request.js";
 import { comparePoints, pointAfter, STREAM_START, type StreamPoint } from "../../records/stream-record.js";
 import * as members from "../../validation/members.js";
+import { invalid } from "../../validation/problems.js";
 import { structure } from "../../validation/shape.js";
 import type { RequestContext } from "../../database.js";
 import { streamPermission } from "../permissions/table-permissions.js";
@@ -134,8 +134,4 @@ async function placeAt(
       slice,
     }),
   );
-}
-
-function invalid(what: string): CoveyError {
-  return validationError(`One or more parameter values were invalid: ${what}`);
 }
