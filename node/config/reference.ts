@@ -1,5 +1,6 @@
 /** Generates the Markdown reference of all settings, for `covey settings` and docs/configuration.md. */
 import { defaultOf, descriptionOf, flagOf, publicNameOf, variableOf } from "./names.js";
+import { DURATION, SIZE } from "./quantities.js";
 import { settingGroups, type SettingName } from "./settings.js";
 
 const HEAD = `# Configuration
@@ -24,8 +25,9 @@ which \`covey secret new\` prints.
 }
 \`\`\`
 
-Most clusters need only the [essential settings](#essential-settings). Sizes look like \`128MiB\`, \`1.5GiB\` or \`500MB\`; a
-plain number means bytes. Durations look like \`500ms\`, \`10s\`, \`5m\`, \`3h\` or \`7d\`, and only \`0\` needs no unit.
+Most clusters need only the [essential settings](#essential-settings). Sizes look like \`128MiB\`, \`1.5GiB\` or \`500MB\`, in
+KiB, MiB, GiB, kB, MB or GB; a plain number means bytes. Durations look like \`500ms\`, \`10s\`, \`5m\`, \`3h\` or \`7d\`, and
+only \`0\` needs no unit.
 
 In Kubernetes set \`enableServiceLinks: false\` for the pods: a service called \`covey-http\` would otherwise set
 \`COVEY_HTTP_PORT\`.
@@ -44,13 +46,12 @@ function link(name: SettingName): string {
 
 function section(name: SettingName): string {
   const { summary, expected, cost } = descriptionOf(name);
+  // The head explains the units.
+  const value = expected.replace(`, ${SIZE.syntax}`, "").replace(`, ${DURATION.syntax}`, "");
   return `### ${publicNameOf(name)}
 
 ${summary}.${cost === undefined ? "" : ` ${cost}`}
 
-- Flag: \`--${flagOf(name)}\`
-- Environment variable: \`${variableOf(name)}\`
-- Value: ${expected}
-- Default: ${defaultOf(name) ?? "none; required"}
+\`--${flagOf(name)}\` or \`${variableOf(name)}\`: ${value}. Default: ${defaultOf(name) ?? "none; required"}.
 `;
 }

@@ -3,10 +3,11 @@ import { verify } from "../../cli/data/migrate/verify.js";
 import type { Item } from "../../cli/dynamodb/api.js";
 import { blocksOf } from "../support/code-blocks.js";
 import { apiOf, tableWithKey } from "./dynamodb/stand-in.js";
-import { commandReference } from "./reference.js";
+import { helpAfterOptions, topCommands, withSubcommands } from "./reference.js";
 
 it("the guide to global tables runs every example in the help of region and global", async () => {
-  const examples = (await commandReference()).match(/(?<=^- `)covey (region|global) [^`]+/gm)!;
+  const help = (await topCommands()).flatMap(withSubcommands).map(helpAfterOptions).join("\n");
+  const examples = help.match(/(?<=^ +)covey (region|global) .+/gm)!;
   const lines = blocksOf("docs/global-tables.md").flatMap(({ text }) => text.split("\n"));
   expect(examples.filter((example) => !lines.includes(example))).toEqual([]);
 });

@@ -10,7 +10,14 @@ const SETTINGS = new Set(settingNames.map(flagOf));
 /** These take all settings, which have a reference of their own. */
 const NODE_COMMANDS = ["start", "dev"];
 /** An option that at least this many commands have is described only once. */
-const COMMON_MIN = 12;
+const COMMON_MIN = 5;
+/** An example that only fills in the usage, at most with `--yes` or `--output json`. */
+const PLAIN_EXAMPLE = /^ {2}covey( \w[\w-]*)+( --yes| --output json)?\n/gm;
+/** Common options that usually come together, by the title of their section. */
+const OPTION_SETS = {
+  "Endpoint options": ["--endpoint", "--profile", "--region", "--cluster-secret-file", "--ca-file"],
+  "Admin options": ["--admin", "--cluster-secret-file", "--ca-file"],
+};
 
 /** Returns the commands that `covey --help` lists, with all their options. */
 export async function topCommands(): Promise<Command[]> {
@@ -22,56 +29,97 @@ export async function topCommands(): Promise<Command[]> {
 
 export async function commandReference(): Promise<string> {
   const top = await topCommands();
-  const rows = top.flatMap(withSubcommands).flatMap((command) => optionsOf(command).map(optionRow));
-  const common = new Set(rows.filter((row) => rows.filter((other) => other === row).length >= COMMON_MIN));
+  const common = commonOptions(top.flatMap(withSubcommands));
+  const inSets = Object.values(OPTION_SETS).flat();
   const groups = [...new Set(top.map((command) => command.helpGroup()))];
   return `${[
     "# Commands",
     "<!-- Generated from the definitions in cli/: npx vitest run test/cli/reference.test.ts -u -->",
-    "`covey COMMAND --help` prints the same text. [The command line](cli.md) is a guide to the most useful commands.",
-    ...groups.flatMap((group) => [
-      `**${group.replace(/:$/, "")}**`,
-      table("command | what it does", top.filter((command) => command.helpGroup() === group).map(summaryRow)),
-    ]),
+    "`covey COMMAND --help` prints the same, with more examples. [The command line](cli.md) is a guide to the most useful commands.",
+    ["| topic | commands |", "| --- | --- |", ...groups.map((group) => groupRow(group, top))].join("\n"),
     "## Common options",
-    table("option | meaning", [...common]),
+    "The commands below only name these options. A subcommand also takes the options of its parent.",
+    [...common].flatMap(([flag, line]) => (inSets.includes(flag) ? [] : line)).join("\n"),
+    ...Object.entries(OPTION_SETS).flatMap(([title, flags]) => [
+      `### ${title}`,
+      flags.map((flag) => common.get(flag)!).join("\n"),
+    ]),
     ...top.flatMap(withSubcommands).flatMap((command) => describe(command, common)),
   ].join("\n\n")}\n`;
 }
 
-function describe(command: Command, common: ReadonlySet<string>): string[] {
+/** Returns the line of each common option by its flag. Of several meanings of a flag, only the most frequent is common. */
+function commonOptions(commands: readonly Command[]): Map<string, string> {
+  const options = commands.flatMap(optionsOf);
+  const lines = options.map(optionLine);
+  const uses = (option: Option): number => lines.filter((line) => line === optionLine(option)).length;
+  const frequent = options.filter((option) => uses(option) >= COMMON_MIN).sort((a, b) => uses(a) - uses(b));
+  return new Map(frequent.map((option) => [option.long!, optionLine(option)]));
+}
+
+/** Returns the options that every subcommand has, if there are enough to describe them under the parent command. */
+function optionsOfAll({ commands }: Command): Option[] {
+  if (commands.length < 2) return [];
+  const lists = commands.map((command) => optionsOf(command).map(optionLine));
+  const shared = optionsOf(commands[0]!).filter((one) =>
+    lists.every((list) => list.includes(optionLine(one))),
+  );
+  return shared.length >= 3 ? shared : [];
+}
+
+function describe(command: Command, common: ReadonlyMap<string, string>): string[] {
   const help = command.createHelp();
-  const options = optionsOf(command);
-  const shared = options.filter((option) => common.has(optionRow(option)));
-  const rows = [
+  const isTop = command.parent!.parent === null;
+  const isCommon = (option: Option): boolean => common.get(option.long!) === optionLine(option);
+  const inherited = isTop ? [] : optionsOfAll(command.parent!).map(optionLine);
+  const ofAll = optionsOfAll(command);
+  const options = [...optionsOf(command).filter((one) => !inherited.includes(optionLine(one))), ...ofAll];
+  const lines = [
     ...command.registeredArguments
-      .filter(({ description }) => description !== "")
-      .map((one) => row(one.name(), help.argumentDescription(one))),
-    ...options.filter((option) => !shared.includes(option)).map(optionRow),
+      .filter(({ description, argChoices }) => description !== "" || argChoices !== undefined)
+      .map((one) => line(one.name(), help.argumentDescription(one))),
+    ...options.filter((option) => !isCommon(option)).map(optionLine),
+    ...commonLine(options.filter(isCommon).map(({ long }) => long!)),
+    ...(isNodeCommand(command) ? ["- all [settings](configuration.md)"] : []),
   ];
+  const usage = command.usage().replace("[options]", "").trim();
   return [
-    `${command.parent!.parent === null ? "##" : "###"} ${nameOf(command)}`,
+    `${isTop ? "##" : "###"} ${nameOf(command)}`,
     `${escape(command.description().replace(/^./, (first) => first.toUpperCase()))}.`.replace(/\.\.$/, "."),
-    `Usage: \`${nameOf(command)} ${command.usage()}\``,
-    rows.length > 0 ? table("argument or option | meaning", rows) : "",
-    shared.length > 0
-      ? `[Common options](#common-options): ${shared.map(({ long }) => `\`${long!}\``).join(", ")}.`
-      : "",
-    isNodeCommand(command) ? "It also takes [the settings](configuration.md) as options." : "",
+    command.registeredArguments.length > 0 ? `Usage: \`${nameOf(command)} ${usage}\`` : "",
+    ofAll.length > 0 ? "Every subcommand takes:" : "",
+    lines.join("\n"),
     afterword(command),
   ].filter((paragraph) => paragraph !== "");
 }
 
+function commonLine(flags: readonly string[]): string[] {
+  const sets = Object.entries(OPTION_SETS).filter(([, set]) => set.every((flag) => flags.includes(flag)));
+  const names = [
+    ...sets.map(([title]) => `[${title.toLowerCase()}](#${anchorOf(title)})`),
+    ...flags
+      .filter((flag) => !sets.some(([, set]) => set.includes(flag)))
+      .map((flag) => `[\`${flag}\`](#common-options)`),
+  ];
+  return names.length > 0 ? [`- ${names.join(", ")}`] : [];
+}
+
 /** Returns the text that follows the options in the help. Its indented lines are commands. */
-function afterword(command: Command): string {
+export function helpAfterOptions(command: Command): string {
   let printed = "";
   command.configureOutput({ writeOut: (text) => (printed += text) }).outputHelp();
-  return printed
-    .replace(command.helpInformation(), "")
+  return printed.replace(command.helpInformation(), "");
+}
+
+function afterword(command: Command): string {
+  return helpAfterOptions(command)
+    .replace(PLAIN_EXAMPLE, "")
+    .replace(/^Examples:\n(?!  )/m, "")
     .split("\n")
     .map((line) => (line.startsWith("  ") ? `- \`${line.trim()}\`` : escape(line)))
     .join("\n")
     .replace(/^(?!- )(.+)\n(?=- )|^(- .+)\n(?!- |\n)/gm, "$1$2\n\n")
+    .replace(/^Examples:\n\n- (.+)$(?!\n- )/m, "Example: $1")
     .trim();
 }
 
@@ -93,20 +141,19 @@ export function nameOf(command: Command): string {
   return command.parent === null ? command.name() : `${nameOf(command.parent)} ${command.name()}`;
 }
 
-function summaryRow(command: Command): string {
-  return `| [\`${command.name()}\`](#${anchorOf(nameOf(command))}) | ${escape(command.summary() || command.description())} |`;
+function groupRow(group: string, top: readonly Command[]): string {
+  const links = top
+    .filter((command) => command.helpGroup() === group)
+    .map((command) => `[\`${command.name()}\`](#${anchorOf(nameOf(command))})`);
+  return `| ${group.replace(/:$/, "")} | ${links.join(", ")} |`;
 }
 
-function optionRow(option: Option): string {
-  return row(option.flags, new Help().optionDescription(option));
+function optionLine(option: Option): string {
+  return line(option.flags, new Help().optionDescription(option));
 }
 
-function row(term: string, meaning: string): string {
-  return `| \`${term.replaceAll("|", "\\|")}\` | ${escape(meaning).replaceAll("\n", " ")} |`;
-}
-
-function table(heading: string, rows: readonly string[]): string {
-  return [`| ${heading} |`, "| --- | --- |", ...rows].join("\n");
+function line(term: string, meaning: string): string {
+  return `- \`${term}\`: ${escape(meaning).replaceAll("\n", " ")}`;
 }
 
 function escape(text: string): string {

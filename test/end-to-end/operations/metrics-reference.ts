@@ -23,8 +23,9 @@ const SECTIONS: readonly (readonly [string, RegExp])[] = [
   ["Scrub", /^covey_scrub/],
   ["Members and topology", /^covey_(gossip|peers|topology)/],
   ["Disk and store", /^covey_(cache|disk|store)/],
-  ["Process", /^(process|nodejs)_/],
 ];
+/** The metrics that Prometheus's client library adds. The page only names them. */
+const STANDARD = /^(process|nodejs)_/;
 
 /** Returns `page` with its tables regenerated from `metrics`, a node's response in Prometheus text format. */
 export function withMetrics(page: string, metrics: string): string {
@@ -35,12 +36,20 @@ export function withMetrics(page: string, metrics: string): string {
   );
   const lists = new Map<string, string[]>(SECTIONS.map(([title]) => [title, []]));
   for (const [, name, help] of metrics.matchAll(/^# HELP (\S+) (.*)$/gm)) {
+    if (STANDARD.test(name!)) continue;
     const section = SECTIONS.find(([, pattern]) => pattern.test(name!));
     if (section === undefined) throw new Error(`no section of docs/metrics.md is for ${name}`);
-    lists.get(section[0])!.push(`| \`${name}\` | ${types.get(name!)} | ${help} |`);
+    // The page says which type a name implies.
+    const type = types.get(name!);
+    const note = type === (name!.endsWith("_total") ? "counter" : "gauge") ? "" : ` (${type})`;
+    lists.get(section[0])!.push(`| \`${name}\`${note} | ${help} |`);
   }
   const sections = Array.from(lists, ([title, rows]) =>
-    [`### ${title}`, "", "| metric | type | meaning |", "| --- | --- | --- |", ...rows.sort(), ""].join("\n"),
+    [`### ${title}`, "", "| metric | meaning |", "| --- | --- |", ...rows.sort(), ""].join("\n"),
+  );
+  const standard = [...types.keys()].filter((name) => STANDARD.test(name)).sort();
+  sections.push(
+    `### Process\n\nThese are the usual metrics of a Node.js process: ${standard.map((name) => `\`${name}\``).join(", ")}.\n`,
   );
   return `${page.slice(0, before)}${BEGIN}\n\n${sections.join("\n")}\n${page.slice(after)}`;
 }
