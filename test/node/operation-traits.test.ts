@@ -40,7 +40,9 @@ describe("lists of operation names", () => {
 
   it("the unsupported-operation error is given for unimplemented DynamoDB operations and no others", () => {
     const page = readFileSync(new URL("../../docs/compatibility.md", import.meta.url), "utf8");
-    const all = [...page.matchAll(/^\| ([A-Z]\w+) +\| (?:works|refused) +\|/gm)].map(([, name]) => name!);
+    const all = [...page.matchAll(/^\| ([A-Z][\w, ]+) \| (?:works|refused) \|/gm)].flatMap(([, names]) =>
+      names!.split(", "),
+    );
     const unsupported = all.filter((name) => unknownTargetMessage(`DynamoDB_20120810.${name}`) !== "");
     expect(unsupported).toEqual(all.filter((name) => !NAMES.includes(name)));
   });

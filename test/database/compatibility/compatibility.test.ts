@@ -130,15 +130,18 @@ function pathsOf(operation: string, members: Members, parent: readonly string[] 
 }
 
 describe("the DynamoDB operations in the AWS SDK", () => {
+  const rows = rowsUnder("Operations").flatMap(([names, ...rest]) =>
+    names!.split(", ").map((name) => [name, ...rest]),
+  );
+
   it("are each listed once on the compatibility page, which marks only the implemented ones as working", () => {
-    const rows = rowsUnder("Operations");
     expect(rows.map(([name]) => name).sort()).toEqual([...SDK_REQUESTS.keys()].sort());
     expect(rows.flatMap(([name, state]) => (state === "works" ? [name] : [])).sort()).toEqual(
       BUILT.filter((name) => name !== "CreateGlobalTable").sort(),
     );
   });
 
-  it.each(rowsUnder("Operations").filter(([, state]) => state !== "works"))(
+  it.each(rows.filter(([, state]) => state !== "works"))(
     "include %s, which is refused with the reason and the alternative that the page gives",
     async (name, state, note) => {
       expect([state, note]).toEqual(["refused", expect.stringMatching(/.; use ./)]);

@@ -91,17 +91,19 @@ function documented(): string[] {
   const page = readFileSync(new URL("../../../../docs/security/policies.md", import.meta.url), "utf8");
   const rows = page
     .replaceAll("`", "")
-    .matchAll(/^\| ([A-Z]\w+) \| (.+) \| ((?:table|arn|bulk).+) \|(.*)\|$/gm);
-  return [...rows].flatMap(([, operation, actions, resources, keys]) =>
-    actions!
+    .matchAll(/^\| ([A-Z][\w, ]+) \| (.+) \| ((?:table|arn|bulk).+) \|(.*)\|$/gm);
+  return [...rows].flatMap(([, operations, actions, resources, keys]) =>
+    operations!
       .split(", ")
-      .flatMap((action) =>
-        resources!
-          .split(", ")
-          .map(
-            (resource) =>
-              `${operation} ${action.replace(/^\w+$/, "dynamodb:$&")} ${resource} ${keys!.trim().toLowerCase()}`,
-          ),
+      .flatMap((operation) =>
+        (actions === "its own" ? [operation] : actions!.split(", ")).flatMap((action) =>
+          resources!
+            .split(", ")
+            .map(
+              (resource) =>
+                `${operation} ${action.replace(/^\w+$/, "dynamodb:$&")} ${resource} ${keys!.trim().toLowerCase()}`,
+            ),
+        ),
       ),
   );
 }
