@@ -31,7 +31,9 @@ export const injected = [
 export const injectedFiles = [
   ...["storage/errors.ts", "storage/store.ts"],
   "storage/growing-store.ts",
-  ...["node-identity", "store-admission", "store-generation"].map((name) => `storage/directory/${name}.ts`),
+  ...["node-identity", "store-admission", "store-generation", "store-state"].map(
+    (name) => `storage/directory/${name}.ts`,
+  ),
   ...[
     "node/attempt.ts",
     "node/refused-attempts.ts",

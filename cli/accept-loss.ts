@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { newId } from "../core/system.js";
 import { DataDirectory, FILE_NAME } from "../storage/directory/data-directory.js";
 import { DAMAGED_TAIL } from "../storage/directory/node-identity.js";
+import { isDistrusted } from "../storage/directory/store-state.js";
 import { forgetWatermark } from "../storage/rocks/sync-watermark.js";
 import { StartError } from "../core/start-error.js";
 import { storageProblem } from "../node/storage-problem.js";
@@ -38,9 +39,10 @@ export async function acceptLoss(root: string): Promise<string> {
 async function acceptLossIn(path: string): Promise<string> {
   try {
     const directory = await DataDirectory.open({ path, durability: "fsync", newId });
-    const reason = directory.distrusted ?? (directory.hasDamagedTail ? DAMAGED_TAIL : undefined);
+    const state = directory.storeState;
+    const reason = isDistrusted(state) ? state.reason : state.kind === "damaged" ? DAMAGED_TAIL : undefined;
     await forgetWatermark(directory.storePath);
-    await directory.acceptLoss();
+    await directory.noteStore("acceptLoss");
     await directory.close();
     return reason === undefined
       ? `${path}: no data loss is known yet; the next start accepts any that it finds`

@@ -18,8 +18,8 @@ import { ByteReader, ByteWriter } from "../core/byte-writer.js";
 import type { NodeId, StoreId } from "../core/ids.js";
 import { pause } from "../core/async/pause.js";
 import {
-  distrustOlderCopy,
   advancePast,
+  OLDER_COPY,
   writeGeneration,
   type GenerationRecord,
 } from "../storage/directory/store-admission.js";
@@ -53,15 +53,15 @@ export interface StorePeer {
 }
 
 /** The latest remembered state of a store. */
-export interface StoreState extends RememberedGeneration {
+export interface RememberedStore extends RememberedGeneration {
   readonly bootCount: number;
 }
 
 export interface StoreReport {
   /** State of the replying node's store. */
-  readonly own: StoreState & StoreStart;
+  readonly own: RememberedStore & StoreStart;
   /** The latest state that the replying node remembers for the requester's store, if any. */
-  readonly yours: StoreState | undefined;
+  readonly yours: RememberedStore | undefined;
 }
 
 /** Queries a peer for its report. Never rejects. Resolves to `later` if the node is up but cannot report yet. */
@@ -77,7 +77,7 @@ export interface PeerStoreTrackerOptions {
   readonly fail: (error: unknown) => void;
 }
 
-interface Known extends StoreState {
+interface Known extends RememberedStore {
   readonly address: string;
 }
 
@@ -87,7 +87,6 @@ export class PeerStoreTracker {
   /** Number of writes made by this class, which do not trigger a new generation. */
   #ownWrites = 0;
   #coveredWrites = 0;
-  #beganWithoutVote = false;
   /** Peers that have replied and have not announced a change since. */
   readonly #quiet = new Set<NodeId>();
   #turns = 0;
@@ -142,7 +141,7 @@ export class PeerStoreTracker {
   async consult(peers: readonly StorePeer[], waitMs: number): Promise<void> {
     const { clock } = this.#options;
     let isOver = false;
-    let later: StoreState | undefined;
+    let later: RememberedStore | undefined;
     const hear = async (peer: StorePeer): Promise<void> => {
       for (;;) {
         const report = await this.#options.ask(peer);
@@ -165,19 +164,16 @@ export class PeerStoreTracker {
     isOver = true;
     const { store, generationRecord } = this.#options;
     if (later === undefined) return;
-    if (!generationRecord.isLossAccepted) await distrustOlderCopy(generationRecord);
+    await generationRecord.noteStore("lacksWrites", OLDER_COPY);
     await advancePast(store, generationRecord, later);
   }
 
   /**
-   * Starts polling the other members. If one of them remembers a newer state of this store, calls `onOutdated` once.
-   * The process must then exit, and it will restart without a vote. `onOutdated` is not called if the node already
-   * started without a vote, or if an operator accepted the loss and no earlier run could have used the same ballot
-   * rounds as leader.
+   * Starts polling the other members. If one of them remembers a newer state of this store, and the store has `failed`
+   * as a result, calls `onOutdated` once. The process must then exit.
    */
   start(peers: () => readonly StorePeer[], onOutdated: () => void): void {
-    const { clock, fail, generationRecord } = this.#options;
-    this.#beganWithoutVote = generationRecord.distrusted !== undefined;
+    const { clock, fail } = this.#options;
     this.#turn = singleFlight(() => this.#takeTurn(peers(), onOutdated).catch(fail));
     this.#stopTimer = clock.every(TURN_MS, () => void this.#turn!());
   }
@@ -206,7 +202,7 @@ export class PeerStoreTracker {
     for (const { nodeId } of asked) this.#quiet.add(nodeId);
     const reports = await Promise.all(asked.map((peer) => this.#options.ask(peer)));
     const mutations: Mutation[] = [];
-    let later: StoreState | undefined;
+    let later: RememberedStore | undefined;
     for (const [i, peer] of asked.entries()) {
       const report = reports[i]!;
       if (typeof report === "string") {
@@ -219,10 +215,12 @@ export class PeerStoreTracker {
     await this.#write(mutations);
     const { store, generationRecord } = this.#options;
     if (later === undefined) return;
-    const isAccepted = generationRecord.isLossAccepted && later.bootCount < generationRecord.bootCount;
-    if (this.#beganWithoutVote || isAccepted) return advancePast(store, generationRecord, later);
+    // An accepted loss does not cover a start that may have reused the ballot rounds of a forgotten one.
+    const mayRepeat =
+      generationRecord.storeState.kind === "usedAsIs" && later.bootCount >= generationRecord.bootCount;
+    await generationRecord.noteStore(mayRepeat ? "failure" : "olderCopy", OLDER_COPY);
+    if (generationRecord.storeState.kind !== "failed") return advancePast(store, generationRecord, later);
     this.#stopTimer();
-    await distrustOlderCopy(generationRecord);
     onOutdated();
   }
 
@@ -254,7 +252,7 @@ export class PeerStoreTracker {
   }
 
   /** Returns `b` if it shows that this store was rolled back and is newer than `a`. Otherwise returns `a`. */
-  #laterOf(a: StoreState | undefined, b: StoreState | undefined): StoreState | undefined {
+  #laterOf(a: RememberedStore | undefined, b: RememberedStore | undefined): RememberedStore | undefined {
     if (!isOutdated(this.#options.generationRecord, b)) return a;
     return a === undefined || b!.generation > a.generation ? b : a;
   }

@@ -4,6 +4,7 @@ import { type NodeId, type PartitionId, SYSTEM_PARTITION, type Epoch } from "../
 import { parentOf } from "../core/partition-map.js";
 import { reached } from "../core/reached.js";
 import { votersOf, type Configuration } from "../ring/configuration.js";
+import { isDistrusted, type StoreState } from "../storage/directory/store-state.js";
 import { type Family, familyOf } from "../storage/store.js";
 import { isReplica, isVoter, replicasOf } from "./consensus/quorum.js";
 import type { NodeContext } from "./context/node-context.js";
@@ -34,17 +35,8 @@ export interface OpenReplicasOptions {
   readonly hasRoomForTwin?: (bytes: number) => Promise<boolean>;
   /** Called when the system group's state changes on this node. */
   readonly onSystemApplied?: OnApplied;
-  /** Whether the store may have lost synced writes. If so, its replicas cannot vote until they are rebuilt (R16). */
-  readonly distrusted?: () => boolean;
-  /**
-   * Whether the journal's last record was damaged. If so, replicas compare logs with their peers before they vote
-   * (R39).
-   */
-  readonly hasDamagedTail?: () => boolean;
-  /** Whether an operator has allowed this start even though the store may have lost promises and entries. */
-  readonly isLossAccepted?: boolean;
-  /** Whether the cluster does not know of an accepted loss yet, also from an earlier start. */
-  readonly hasUnrecordedLoss?: boolean;
+  /** If omitted, the store is trusted. */
+  readonly storeState?: () => StoreState;
 }
 
 export class OpenReplicas implements TwinHost {
@@ -58,6 +50,8 @@ export class OpenReplicas implements TwinHost {
   readonly #waiting = new Set<PartitionId>();
   /** Replicas are opened and closed by one caller at a time. */
   readonly #changes = new Semaphore(1);
+  /** Whether this start began with an accepted loss that the cluster did not know of (R42). */
+  readonly #isAfterLoss: boolean;
   #configurations: readonly Configuration[];
   #peers: ReadonlySet<NodeId>;
   #isStopped = false;
@@ -67,6 +61,7 @@ export class OpenReplicas implements TwinHost {
     this.#context = context;
     this.#options = options;
     this.#onOpened = onOpened;
+    this.#isAfterLoss = options.storeState?.().isLossUnrecorded === true;
     this.#configurations = [...options.configurations];
     this.#peers = this.#findPeers();
   }
@@ -268,8 +263,7 @@ export class OpenReplicas implements TwinHost {
     const family = familyOf(store, child);
     const read = await restorePartition(store, family, settings);
     if (read.tail.lastIndex > 0 || read.corruption !== undefined) return read;
-    if (!this.#isOnlySource(configuration))
-      return { ...read, complete: read.complete && this.#options.hasUnrecordedLoss === true };
+    if (!this.#isOnlySource(configuration)) return { ...read, complete: read.complete && this.#isAfterLoss };
     reached("a lost child starts empty");
     // Its first transfer may have been under way.
     await store.write(emptying(family), { sync: "always" });
@@ -292,12 +286,13 @@ export class OpenReplicas implements TwinHost {
       ? this.#restoreChild(partition, configuration)
       : restorePartition(store, family, settings));
     if (read === undefined) return void this.#waiting.add(partition);
-    const found = this.#options.distrusted?.() === true ? withLostState(read) : read;
+    const state = this.#options.storeState?.();
+    const found = state !== undefined && isDistrusted(state) ? withLostState(read) : read;
     // A new learner starts with a snapshot, because the log may have been trimmed (R18).
     const waits = configuration.learners.includes(this.#context.self) && isBlank(found);
-    const hasDamagedTail = !found.forgotten && this.#options.hasDamagedTail?.() === true;
+    const hasDamagedTail = !found.forgotten && state?.kind === "damaged";
     const hasLostLog =
-      this.#options.hasUnrecordedLoss === true &&
+      this.#isAfterLoss &&
       found.tail.lastIndex === 0 &&
       votersOf(configuration).some((voter) => voter !== this.#context.self);
     const restored = { ...found, complete: found.complete && !waits, hasDamagedTail, hasLostLog };
@@ -318,7 +313,7 @@ export class OpenReplicas implements TwinHost {
       twin,
       ...(system && onSystemApplied !== undefined ? { onApplied: onSystemApplied } : {}),
     });
-    if (this.#options.isLossAccepted === true) this.#skipLostRounds(replica);
+    if (this.#isAfterLoss) this.#skipLostRounds(replica);
     this.#replicas.set(partition, replica);
     this.#empty.delete(partition);
     this.#waiting.delete(partition);

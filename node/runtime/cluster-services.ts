@@ -37,6 +37,7 @@ import type { Transport } from "../../replication/transport.js";
 import { votersOf } from "../../ring/configuration.js";
 import { fencedNodes, lastRecoveryOf, memberOf, partitionsOf, type Topology } from "../../ring/topology.js";
 import type { CachedStore } from "../../storage/cache/cached-store.js";
+import { isDistrusted } from "../../storage/directory/store-state.js";
 import { MajorityWatch } from "./majority-watch.js";
 import type { RuntimeContext } from "./platform.js";
 import { replicationSettingsOf } from "./replication-settings.js";
@@ -71,8 +72,6 @@ export interface ClusterServicesOptions extends RuntimeContext {
   readonly store: CachedStore;
   /** The newest known topology. This node is a member of it. */
   readonly topology: Topology;
-  /** Returns true if the store may have lost synced writes (R16). */
-  readonly distrusted: () => boolean;
   readonly growStore: (partitionCount: number) => Promise<void>;
   /** Whether the node is draining or stopping. */
   readonly isDraining: () => boolean;
@@ -430,26 +429,11 @@ export class ClusterServices {
   }
 
   #createReplication(): ReplicationDriver {
-    const {
-      config,
-      directory,
-      clock,
-      random,
-      logger,
-      tracer,
-      transport,
-      store,
-      topology,
-      platform,
-      distrusted,
-      fail,
-    } = this.#options;
+    const { config, directory, clock, random, logger, tracer, transport, store, topology, platform, fail } =
+      this.#options;
     return new ReplicationDriver({
       diskStalled: () => platform.diskWatch.stalled,
-      distrusted,
-      hasDamagedTail: () => directory.hasDamagedTail,
-      isLossAccepted: directory.isLossAccepted,
-      hasUnrecordedLoss: directory.hasUnrecordedLoss,
+      storeState: () => directory.storeState,
       continueTrace: tracer?.continueTrace,
       self: directory.nodeId,
       startId: directory.startId,
@@ -533,7 +517,7 @@ export class ClusterServices {
         policy: { rebalance: config.joinPolicy, replace: config.replacePolicy },
         isDead: ({ nodeId }) => this.members.isDead(nodeId),
       },
-      mayBeOutdated: () => this.#options.distrusted() || directory.hasUnrecordedLoss,
+      mayBeOutdated: () => isDistrusted(directory.storeState) || directory.storeState.isLossUnrecorded,
       dial: (nodes) => transport.dial(nodes),
       commitBarrier: (partition) =>
         this.replication.write(partition, BARRIER, {

@@ -438,7 +438,6 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
       neighbors: () => this.#neighbors?.all,
       store,
       topology,
-      distrusted: () => this.nodeStore.distrusted,
       growStore: (count) => this.nodeStore.grow(count),
       isDraining: () => this.drain.isDraining || this.#stopping,
       meter: this.#hooks.meter,
@@ -460,17 +459,17 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
     // initial messages only once.
     this.network.setClusterId(clusterId);
     this.nodeStore.watch(services.replication, () => this.#storePeers());
-    if (this.#directory.hasUnrecordedLoss)
+    if (this.#directory.storeState.isLossUnrecorded)
       this.#recordLoss(services).catch((error: unknown) => this.fail(error));
     else this.#startDatabase(services);
   }
 
   /** Until the loss is recorded, a new table could get the id of a lost one, and a job could delete backups (R42). */
   async #recordLoss(services: ClusterServices): Promise<void> {
-    while (this.#directory.hasUnrecordedLoss && !this.#isOver()) {
+    while (this.#directory.storeState.isLossUnrecorded && !this.#isOver()) {
       try {
         await services.recordLoss();
-        if (!this.#isOver()) await this.#directory.clearUnrecordedLoss();
+        if (!this.#isOver()) await this.#directory.noteStore("lossRecorded");
       } catch (error) {
         if (!(error instanceof CoveyError)) throw error;
         await pause(this.#clock, RECORD_RETRY_MS);
@@ -505,7 +504,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
    * are asked too if their link does not open, and after an accepted loss.
    */
   #storePeers(): StorePeer[] {
-    const neighbors = this.#directory.hasUnrecordedLoss ? undefined : this.#neighbors?.all;
+    const neighbors = this.#directory.storeState.isLossUnrecorded ? undefined : this.#neighbors?.all;
     const mayRefuse = (node: Member): boolean =>
       this.#services !== undefined &&
       isLive(node) &&

@@ -1,11 +1,6 @@
 /**
- * Opens a node's store and tracks whether it can be trusted (R16). A store is distrusted if it has lost synced writes,
- * is corrupt, or is not the store that the node used before. A replica on such a store may have forgotten its own
- * promises and accepted entries, so it cannot vote until it has queried the other voters and been rebuilt from its peers
- * (replication/partition/voter-state-query.ts). The store is trusted again once all replicas are rebuilt.
- *
- * If only the journal's last record is damaged, the replicas query the other voters in the same way but keep their data
- * (R39).
+ * Opens a node's store, and reports to its state (`store-state.ts`) what is wrong with it and when its replicas have
+ * recovered (R16, R39).
  */
 import { singleFlight } from "../../core/async/single-flight.js";
 import { StartError } from "../../core/start-error.js";
@@ -19,6 +14,7 @@ import type { CacheStats } from "../../storage/cache/row-cache.js";
 import { StoreCorruptError, StoreOutdatedError, StoreFailedError } from "../../storage/errors.js";
 import { DAMAGED_TAIL } from "../../storage/directory/node-identity.js";
 import { admitStore } from "../../storage/directory/store-admission.js";
+import { isDistrusted } from "../../storage/directory/store-state.js";
 import type { Store } from "../../storage/store.js";
 import type { OpenedStore, Platform, RuntimeContext } from "./platform.js";
 import { readStoredTopology } from "../../cluster/topology/topology-record.js";
@@ -65,14 +61,11 @@ export class NodeStore {
     return this.#cached?.mutationCount ?? 0;
   }
 
-  get distrusted(): boolean {
-    return this.#options.directory.distrusted !== undefined;
-  }
-
   /** One-line not-ready reason, or "" while the store is trusted. */
   get notReadyReason(): string {
-    const reason = this.#options.directory.distrusted;
-    if (reason === undefined) return this.#tailNotReadyReason;
+    const state = this.#options.directory.storeState;
+    if (!isDistrusted(state)) return state.kind === "damaged" ? this.#tailNotReadyReason : "";
+    const { reason } = state;
     if (this.#replication === undefined) return `rebuilding all replicas from other nodes (${reason})`;
     const missing = this.#missing;
     const waits = `rebuilding replicas from other nodes, ${missing.length} left (${reason})`;
@@ -82,7 +75,6 @@ export class NodeStore {
   }
 
   get #tailNotReadyReason(): string {
-    if (!this.#options.directory.hasDamagedTail) return "";
     const left = this.#replication === undefined ? "" : `, ${this.#recoveringTails.length} left`;
     return `comparing logs with all other replicas${left} (${DAMAGED_TAIL})`;
   }
@@ -94,9 +86,9 @@ export class NodeStore {
   async open(): Promise<CachedStore> {
     const { directory, config, logger, platform } = this.#options;
     let store = await this.#openReadable();
-    if (store.recoveredBelowSync && !directory.isLossAccepted)
-      await directory.distrust("the store lacks writes that were synced");
-    if (store.hasDamagedTail && !directory.isLossAccepted) await directory.noteDamagedTail();
+    if (store.recoveredBelowSync)
+      await directory.noteStore("lacksWrites", "the store lacks writes that were synced");
+    if (store.hasDamagedTail) await directory.noteStore("damagedTail");
     if ((await admitStore(store, directory)) === "foreign") {
       await store.close();
       const aside = await platform.storeFiles.setForeignAside();
@@ -104,24 +96,25 @@ export class NodeStore {
       store = await this.#open();
       await admitStore(store, directory);
     }
-    if (config.isDev === true && this.distrusted) {
+    if (config.isDev === true && isDistrusted(directory.storeState)) {
       // No other node could rebuild the replicas, so the node would never become ready.
+      const { reason } = directory.storeState;
       await store.close();
       throw new StartError(
         "directory-unusable",
-        `${directory.path} has lost data (${directory.distrusted}): delete it, or run "covey accept-loss --data ${directory.path}" to continue with what is left`,
+        `${directory.path} has lost data (${reason}): delete it, or run "covey accept-loss --data ${directory.path}" to continue with what is left`,
       );
     }
     this.#store = new GrowingStore(store, () => this.#reopen());
     const cached = new CachedStore(this.#store, { budgetBytes: config.cacheBytes, layout: CACHED_KEYS });
     this.#cached = cached;
     await this.#openMemory(cached);
-    if (this.distrusted)
+    if (isDistrusted(directory.storeState))
       logger.error(
-        { reason: directory.distrusted },
+        { reason: directory.storeState.reason },
         "store has no vote until its replicas are rebuilt from other nodes; if no other node has them, or if a majority has lost its stores, stop this node and run covey accept-loss",
       );
-    else if (directory.hasDamagedTail)
+    else if (directory.storeState.kind === "damaged")
       logger.warn(
         `${DAMAGED_TAIL} and may have held acknowledged writes; each replica votes again after all of its peers have replied. If one of them is gone for good, stop this node and run covey accept-loss`,
       );
@@ -139,7 +132,7 @@ export class NodeStore {
     if (!store.recoveredBelowSync && !store.hasDamagedTail) return store;
     // The running replicas count on what the store had. The next start makes them ask their peers.
     const reason = "the store lacked writes when it was reopened";
-    await this.#options.directory.distrust(reason);
+    await this.#options.directory.noteStore("failure", reason);
     throw new StoreFailedError(new Error(reason));
   }
 
@@ -181,22 +174,21 @@ export class NodeStore {
       logger.error({ err: error }, "replacing corrupt store with an empty one");
       // Mark the store as distrusted before replacing it. Otherwise a crash in between would leave an empty store that
       // is still trusted.
-      await directory.distrust(error.message);
+      await directory.noteStore("unusable", error.message);
       await platform.storeFiles.setCorruptAside();
       return this.#open();
     }
   }
 
   /**
-   * Starts comparing store records with `peers`. While the store is distrusted, also checks about once a second whether
-   * all replicas are rebuilt.
+   * Starts comparing store records with `peers`. After a loss, also checks about once a second whether all replicas
+   * have recovered.
    */
   watch(replication: ReplicationDriver, peers: () => readonly StorePeer[]): void {
     const { clock, directory, onFailure } = this.#options;
     this.#replication = replication;
     this.#memory!.start(peers, () => onFailure(new StoreOutdatedError(directory.path)));
-    if (!this.distrusted && !directory.hasDamagedTail) return;
-    this.#cancel = clock.every(CHECK_MS, () => void this.#checkOnce());
+    if (this.notReadyReason !== "") this.#cancel = clock.every(CHECK_MS, () => void this.#checkOnce());
   }
 
   async stop(): Promise<void> {
@@ -206,29 +198,25 @@ export class NodeStore {
   }
 
   async #check(): Promise<void> {
-    await this.#checkTails();
-    await this.#checkRebuilt();
-    if (!this.distrusted && !this.#options.directory.hasDamagedTail) this.#cancel();
+    const state = this.#options.directory.storeState;
+    if (state.kind === "damaged" && this.#recoveringTails.length === 0) await this.#endComparing();
+    if (state.kind === "distrusted" && this.#missing.length === 0) await this.#endRebuilding(state.reason);
+    if (this.notReadyReason === "") this.#cancel();
   }
 
-  async #checkTails(): Promise<void> {
-    const { directory, logger } = this.#options;
-    if (!directory.hasDamagedTail || this.#recoveringTails.length > 0) return;
-    // Sync the recovered promises and entries to disk before clearing the damaged-tail flag.
+  async #endComparing(): Promise<void> {
+    // The recovered promises and entries must be on disk first.
     await this.#store!.write([], { sync: "always" });
-    await directory.clearDamagedTail();
-    logger.info("all replicas have recovered from the damaged journal record");
+    await this.#options.directory.noteStore("logsCompared");
+    this.#options.logger.info("all replicas have recovered from the damaged journal record");
   }
 
-  async #checkRebuilt(): Promise<void> {
-    const { directory, logger } = this.#options;
-    const reason = directory.distrusted;
-    if (reason === undefined || this.#missing.length > 0) return;
-    await directory.trust();
-    // Check again, and distrust the store if a replica was opened during `trust()`. That replica started without a
-    // vote, and a restart on a trusted store would wrongly give it one.
-    if (this.#missing.length > 0) return directory.distrust(reason);
-    await this.#options.platform.storeFiles.removeCorrupt();
+  async #endRebuilding(reason: string): Promise<void> {
+    const { directory, logger, platform } = this.#options;
+    await directory.noteStore("allRebuilt");
+    // A replica that was opened meanwhile has no vote, and a restart on a trusted store would wrongly give it one.
+    if (this.#missing.length > 0) return directory.noteStore("lacksWrites", reason);
+    await platform.storeFiles.removeCorrupt();
     logger.info("all replicas rebuilt, store can vote again");
   }
 

@@ -4,10 +4,7 @@
  * It is a small JSON file that is replaced atomically and synced on every open. It is kept outside the store, because
  * opening the store requires the partition count, which is known only after the cluster has formed.
  *
- * A store that may have lost acknowledged writes is *distrusted*. Until the store has been rebuilt, its node must not
- * promise ballots, accept entries or serve quorum reads. The identity file records this across restarts. This module
- * distrusts a store if the machine crashed while running with `os` durability (R14). `store-admission.ts` does so if
- * the store's generation is behind the one recorded here.
+ * The file also keeps the state of the store (`store-state.ts`) across restarts.
  */
 import { z } from "zod";
 import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
@@ -22,14 +19,17 @@ import {
   WrongModeError,
 } from "../errors.js";
 import type { GenerationRecord } from "./store-admission.js";
+import { fromStored, nextStoreState, storedStateSchema, toStored } from "./store-state.js";
+import type { StoreEvent, StoreState } from "./store-state.js";
 import type { Durability, Families } from "../store.js";
 
 /** Marks a directory of a released Covey. It stays the same: what the directory holds depends on the cluster version (S28). */
 export const DATA_FORMAT = 11;
 
-/** The operator-facing message for `hasDamagedTail`. */
+/** The operator-facing message for a store that is `damaged`. */
 export const DAMAGED_TAIL = "the journal's last record is damaged";
 
+const MACHINE_STOPPED = "the machine stopped while the store ran with durability os";
 const BYTES_MAX = 64 * 1024;
 
 /** The part of the identity that every release can read, so that it can refuse a directory with a clear message. */
@@ -64,16 +64,7 @@ const identitySchema = versionSchema.extend({
   secretFingerprints: z.array(z.string()).readonly().optional(),
   /** The last recorded store generation, or 0 if the store has never been opened. */
   storeGeneration: z.int().min(0),
-  /** The reason that the store may have lost writes. Absent if the store is trusted. */
-  distrusted: z.string().optional(),
-  /**
-   * The journal's last record was damaged, and some replicas have not yet compared their logs with their peers (R39).
-   */
-  damagedTail: z.literal(true).optional(),
-  /** An operator has accepted the store's data loss, so the next open uses the store as is. */
-  lossAccepted: z.literal(true).optional(),
-  /** The cluster has not been told of the accepted loss yet (R42). Unlike `lossAccepted`, it lasts for several starts. */
-  lossUnrecorded: z.literal(true).optional(),
+  ...storedStateSchema.shape,
   /** How the latest run was started, and whether it shut down cleanly. */
   run: z.object({
     durability: z.enum(["fsync", "os"]),
@@ -121,10 +112,10 @@ export class NodeIdentity implements GenerationRecord {
   readonly path: string;
   /** Unique to this start of the node. */
   readonly startId: string;
-  readonly isLossAccepted: boolean;
   readonly build: Build;
   readonly #file: SmallFile;
   #identity: Identity;
+  #storeState: StoreState;
   /**
    * The current store generation. It may be ahead of the identity file, which is safe because the store records it too.
    */
@@ -162,12 +153,12 @@ export class NodeIdentity implements GenerationRecord {
           }
         : { ...before, bootCount: before.bootCount + 1, run };
     if (before === undefined && newKey !== undefined) setKey(identity, newKey());
+    this.#storeState = fromStored(identity);
     if (before !== undefined && mayHaveLostWrites(before, machineBoot))
-      identity.distrusted ??= "the machine stopped while the store ran with durability os";
+      this.#storeState = nextStoreState(this.#storeState, "unusable", MACHINE_STOPPED);
     this.path = path;
     this.build = build;
     this.startId = newId();
-    this.isLossAccepted = identity.lossAccepted === true;
     this.#file = file;
     this.#identity = identity;
     this.#storeGeneration = identity.storeGeneration;
@@ -214,14 +205,8 @@ export class NodeIdentity implements GenerationRecord {
     return this.#identity.version;
   }
 
-  /** The reason that the store may have lost acknowledged writes. Undefined if the store is trusted. */
-  get distrusted(): string | undefined {
-    return this.#identity.distrusted;
-  }
-
-  /** Whether replicas must compare their logs with their peers before they vote (R39). */
-  get hasDamagedTail(): boolean {
-    return this.#identity.damagedTail === true;
+  get storeState(): StoreState {
+    return this.#storeState;
   }
 
   /** Fingerprints of the node's most recent cluster secrets. */
@@ -289,19 +274,12 @@ export class NodeIdentity implements GenerationRecord {
     }));
   }
 
-  /** Durably records that the store may have lost writes. If it is already distrusted, the first reason is kept. */
-  async distrust(reason: string): Promise<void> {
-    if (this.distrusted === undefined) await this.#change({ distrusted: reason });
-  }
-
-  /** Durably records that the journal's last record was damaged. */
-  async noteDamagedTail(): Promise<void> {
-    await this.#change({ damagedTail: true });
-  }
-
-  /** Durably records that every replica has recovered from the damaged record. */
-  async clearDamagedTail(): Promise<void> {
-    await this.#change({ damagedTail: undefined });
+  /** Durably applies an event to the store's state, as it is after all earlier changes. */
+  noteStore(...event: StoreEvent): Promise<void> {
+    return this.#enqueue(async () => {
+      const state = nextStoreState(this.#storeState, ...event);
+      if (state !== this.#storeState) await this.#replace({}, state);
+    });
   }
 
   /** Durably records the fingerprints of the node's cluster secrets. */
@@ -309,46 +287,15 @@ export class NodeIdentity implements GenerationRecord {
     await this.#change({ secretFingerprints });
   }
 
-  /** Durably marks the store as trusted again, once all its replicas have been rebuilt. */
-  async trust(): Promise<void> {
-    await this.#change({ distrusted: undefined });
-  }
-
   /** Durably records that the directory's contents are no longer needed. */
   async retire(): Promise<void> {
     await this.#change({ retired: true });
   }
 
-  /**
-   * Durably records that an operator has accepted the data loss (R33). The store is trusted again, and the next open
-   * uses it as is.
-   */
-  async acceptLoss(): Promise<void> {
-    await this.#change({
-      distrusted: undefined,
-      damagedTail: undefined,
-      lossAccepted: true,
-      lossUnrecorded: true,
-    });
-  }
-
-  /** Whether the system group has yet to record an accepted loss (R42). */
-  get hasUnrecordedLoss(): boolean {
-    return this.#identity.lossUnrecorded === true;
-  }
-
-  /** Durably records that the system group knows of the accepted loss. */
-  async clearUnrecordedLoss(): Promise<void> {
-    await this.#change({ lossUnrecorded: undefined });
-  }
-
-  /**
-   * Durably advances the store's generation to `startGeneration + 1`, and keeps `startGeneration` in memory. Also
-   * clears `lossAccepted`, which is valid for only one start.
-   */
+  /** Durably advances the store's generation to `startGeneration + 1`, and keeps `startGeneration` in memory. */
   async recordStart(startGeneration: number): Promise<void> {
     this.#storeGeneration = startGeneration + 1;
-    await this.#change({ lossAccepted: undefined });
+    await this.#enqueue(() => this.#replace({}, nextStoreState(this.#storeState, "opened")));
     this.#startGeneration = startGeneration;
   }
 
@@ -371,15 +318,22 @@ export class NodeIdentity implements GenerationRecord {
   }
 
   #change(change: Partial<Identity> | ((identity: Identity) => Partial<Identity>)): Promise<void> {
-    const changed = this.#work.then(() =>
-      this.#replace(typeof change === "function" ? change(this.#identity) : change),
-    );
+    return this.#enqueue(() => this.#replace(typeof change === "function" ? change(this.#identity) : change));
+  }
+
+  #enqueue(change: () => Promise<void>): Promise<void> {
+    const changed = this.#work.then(change);
     this.#work = changed.catch(() => undefined); // the caller handles the rejection
     return changed;
   }
 
-  async #replace(change: Partial<Identity>): Promise<void> {
-    const identity = { ...this.#identity, ...change, storeGeneration: this.#storeGeneration };
+  async #replace(change: Partial<Identity>, state = this.#storeState): Promise<void> {
+    const identity = {
+      ...this.#identity,
+      ...change,
+      ...toStored(state),
+      storeGeneration: this.#storeGeneration,
+    };
     const text = `${JSON.stringify(identity, undefined, 2)}\n`;
     try {
       await this.#file.replace(text);
@@ -387,6 +341,7 @@ export class NodeIdentity implements GenerationRecord {
       throw new DirectoryNotWritableError(this.path, cause);
     }
     this.#identity = identity;
+    this.#storeState = state;
   }
 }
 

@@ -25,6 +25,7 @@ import {
   type StoreFinding,
   type StoreStart,
 } from "./store-generation.js";
+import type { StoreEvent, StoreState } from "./store-state.js";
 import type { Store } from "../store.js";
 
 /**
@@ -39,11 +40,8 @@ export interface GenerationRecord extends StoreStart {
   readonly storeGeneration: number;
   /** How many times the node has started. */
   readonly bootCount: number;
-  /** True if an operator has accepted data loss for this start, in which case only another node's store is rejected. */
-  readonly isLossAccepted: boolean;
-  /** The reason that the store may not vote, or undefined if it may. */
-  readonly distrusted: string | undefined;
-  distrust(reason: string): Promise<void>;
+  readonly storeState: StoreState;
+  noteStore(...event: StoreEvent): Promise<void>;
   /** Records that the store was opened at `startGeneration` and is now at `startGeneration + 1`. */
   recordStart(startGeneration: number): Promise<void>;
   /** Notes a new generation without syncing it, since the store has already recorded it. */
@@ -52,40 +50,32 @@ export interface GenerationRecord extends StoreStart {
   startAfter(bootCount: number): Promise<void>;
 }
 
-const REASONS: Readonly<Record<Exclude<StoreFinding, "sound">, string>> = {
-  missing: "the store was missing and has been replaced by an empty one",
-  foreign: "the store belonged to another node and has been replaced by an empty one",
-  older: "the store is an older copy",
+export const OLDER_COPY = "the store is an older copy";
+
+const EVENTS: Readonly<Record<Exclude<StoreFinding, "sound">, StoreEvent>> = {
+  missing: ["lacksWrites", "the store was missing and has been replaced by an empty one"],
+  foreign: ["unusable", "the store belonged to another node and has been replaced by an empty one"],
+  older: ["lacksWrites", OLDER_COPY],
 };
 
 /**
- * Checks the store and claims it for this node, marking it as distrusted if it is not sound. A foreign store is left
+ * Checks the store and claims it for this node, after noting what is wrong with it. A foreign store is left
  * untouched, and the caller must replace it with an empty one and call again. Throws MalformedRecordError.
  */
 export async function admitStore(store: Store, generationRecord: GenerationRecord): Promise<StoreFinding> {
   const { storeId, storeGeneration: generation } = generationRecord;
   const record = await store.get(store.nodeFamily, GENERATION_KEY);
   const found = record === undefined ? undefined : decodeGeneration(record);
-  const judged = checkStore(found, { storeId, generation });
-  const finding = generationRecord.isLossAccepted && judged !== "foreign" ? "sound" : judged;
-  if (finding !== "sound") await generationRecord.distrust(REASONS[finding]);
+  const finding = checkStore(found, { storeId, generation });
+  if (finding !== "sound") await generationRecord.noteStore(...EVENTS[finding]);
   if (finding === "foreign") return finding;
   await beginAfter(store, generationRecord, found?.generation ?? 0);
   return finding;
 }
 
 /**
- * Marks the store as distrusted because the whole data directory is an older copy. Call it when another node remembers
- * a higher generation than the one found at startup.
- */
-export async function distrustOlderCopy(generationRecord: GenerationRecord): Promise<void> {
-  await generationRecord.distrust(REASONS.older);
-}
-
-/**
  * Advances the boot count and store generation past the values that another node remembers, so that this node no longer
- * looks like an older copy. Call it only if the store is distrusted now, was distrusted at startup, or an operator has
- * accepted its data loss.
+ * looks like an older copy. Call it only after the store's state has taken the loss into account.
  */
 export async function advancePast(
   store: Store,

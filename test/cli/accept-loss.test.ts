@@ -15,14 +15,14 @@ afterEach(() => rm(path, { recursive: true, force: true }));
 
 it("covey accept-loss lets a node that has lost synced writes count toward quorums again with the data that it has left", async () => {
   const before = await open();
-  await before.distrust("the store lacks writes that were synced");
+  await before.noteStore("lacksWrites", "the store lacks writes that were synced");
   await mkdir(before.storePath);
   await writeFile(join(before.storePath, "synced"), "17");
   await before.close();
   expect(await acceptLoss(path)).toContain("(the store lacks writes that were synced)");
   expect(await readdir(before.storePath)).toEqual([]);
   const after = await open();
-  expect(after.distrusted).toBeUndefined();
+  expect(after.storeState.kind).toBe("accepted");
   expect(after.storeId).toBe(before.storeId);
   await after.close();
   expect(await acceptLoss(path)).toMatch(/: no data loss is known yet/);
@@ -33,10 +33,10 @@ it("an operator's consent to data loss (covey accept-loss) applies only to the n
   await acceptLoss(path);
   const next = await open();
   await next.recordStart(1);
-  expect(next.isLossAccepted).toBe(true);
+  expect(next.storeState.kind).toBe("usedAsIs");
   await next.close();
   const later = await open();
-  expect(later.isLossAccepted).toBe(false);
+  expect(later.storeState).toEqual({ kind: "trusted", isLossUnrecorded: true });
   await later.close();
 });
 

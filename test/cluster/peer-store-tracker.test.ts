@@ -6,6 +6,7 @@ import { expect, test } from "vitest";
 import type { Clock } from "../../core/clock.js";
 import { PeerStoreTracker, type AskStore, type StorePeer } from "../../cluster/peer-store-tracker.js";
 import { admitStore } from "../../storage/directory/store-admission.js";
+import { toStored } from "../../storage/directory/store-state.js";
 import { MemoryStore } from "../support/memory-store.js";
 import { SimulatedIdentity } from "../simulator/log/identity.js";
 
@@ -20,7 +21,7 @@ test("a node that starts on older data than a peer remembers is flagged as rolle
   const { bootCount, storeGeneration } = a.identity;
   restore();
   await a.start(b);
-  expect(a.identity.distrusted).toMatch(/older copy/);
+  expect(a.distrusted).toMatch(/older copy/);
   expect(a.identity.bootCount).toBeGreaterThan(bootCount);
   expect(a.identity.storeGeneration).toBeGreaterThan(storeGeneration);
   expect(b.memory.isOutdated(a.identity)).toBe(false);
@@ -37,13 +38,13 @@ test("a running node that learns that its data directory was rolled back is igno
   b.isReachable = false;
   // The copy reuses the same store generations and boot counts as the original.
   await a.start(b);
-  expect(a.identity.distrusted).toBeUndefined();
+  expect(a.distrusted).toBeUndefined();
   expect(b.memory.isOutdated(a.identity)).toBe(true);
   await b.turn();
   b.isReachable = true;
   await a.turn();
   expect(a.hasEnded).toBe(true);
-  expect(a.identity.distrusted).toMatch(/older copy/);
+  expect(a.distrusted).toMatch(/older copy/);
 });
 
 test("a node rebuilt after losing its data is not flagged as rolled back by a returning peer that remembers the lost data", async () => {
@@ -58,8 +59,8 @@ test("a node rebuilt after losing its data is not flagged as rolled back by a re
   c.isReachable = false;
   a.loseStore();
   await a.start(b, c);
-  expect(a.identity.distrusted).toMatch(/missing/);
-  a.identity.distrusted = undefined;
+  expect(a.distrusted).toMatch(/missing/);
+  await a.identity.noteStore("allRebuilt");
   for (let i = 0; i < 5; i++) {
     await a.write();
     for (const node of [a, b]) await node.turn();
@@ -71,7 +72,7 @@ test("a node rebuilt after losing its data is not flagged as rolled back by a re
   expect(c.memory.isOutdated(a.identity)).toBe(false);
   expect(a.identity.storeGeneration).toBeGreaterThan(storeGeneration);
   await a.start(b, c);
-  expect([a.identity.distrusted, a.hasEnded]).toEqual([undefined, false]);
+  expect([a.distrusted, a.hasEnded]).toEqual([undefined, false]);
 });
 
 test("a node whose data loss an operator accepted is not flagged again by a returning peer that remembers the lost data", async () => {
@@ -86,15 +87,15 @@ test("a node whose data loss an operator accepted is not flagged again by a retu
     b.isReachable = false;
     a.loseStore();
     await a.start(b);
-    expect(a.identity.distrusted).toMatch(/missing/);
-    a.identity.acceptLoss();
+    expect(a.distrusted).toMatch(/missing/);
+    a.identity.noteOffline("acceptLoss");
     b.isReachable = returns === "before the start";
     await a.start(b);
     b.isReachable = true;
     await a.turn();
     expect(b.memory.isOutdated(a.identity)).toBe(false);
     await a.start(b);
-    expect([returns, a.identity.distrusted, a.hasEnded]).toEqual([returns, undefined, false]);
+    expect([returns, a.distrusted, a.hasEnded]).toEqual([returns, undefined, false]);
   }
 });
 
@@ -106,12 +107,12 @@ test("a rolled-back node that could reuse ballots from an earlier start exits, e
   for (let i = 0; i < 3; i++) await a.start(b);
   await b.turn();
   restore();
-  a.identity.acceptLoss();
+  a.identity.noteOffline("acceptLoss");
   b.isReachable = false;
   await a.start(b);
   b.isReachable = true;
   await a.turn();
-  expect([a.identity.distrusted, a.hasEnded]).toEqual([expect.stringMatching(/older copy/), true]);
+  expect([a.distrusted, a.hasEnded]).toEqual([expect.stringMatching(/older copy/), true]);
 });
 
 test("a normal restart is not mistaken for a disk rollback, and the counter that detects rollbacks stands still on idle nodes", async () => {
@@ -123,7 +124,7 @@ test("a normal restart is not mistaken for a disk rollback, and the counter that
     for (const node of [a, b, a, b]) await node.turn();
     await a.start(b);
   }
-  expect([a.identity.distrusted, a.hasEnded, b.hasEnded]).toEqual([undefined, false, false]);
+  expect([a.distrusted, a.hasEnded, b.hasEnded]).toEqual([undefined, false, false]);
   for (const node of [a, b, a, b]) await node.turn();
   const generations = [a.identity.storeGeneration, b.identity.storeGeneration];
   for (const node of [a, b, a, b]) await node.turn();
@@ -164,6 +165,10 @@ class Node {
   constructor(nodeId: string) {
     this.#nodeId = nodeId;
     this.identity = new SimulatedIdentity(nodeId);
+  }
+
+  get distrusted(): string | undefined {
+    return toStored(this.identity.storeState).distrusted;
   }
 
   async start(...others: readonly Node[]): Promise<void> {

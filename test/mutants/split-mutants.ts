@@ -90,7 +90,7 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
   mutant(
     "L10",
     "a child without a twin starts empty",
-    patch(REPLICAS, "read.complete && this.#options.hasUnrecordedLoss === true", "read.complete"),
+    patch(REPLICAS, "read.complete && this.#isAfterLoss", "read.complete"),
     patch(REPLICAS, " || this.get(parentId)?.twin.mayBecome(child) === true"),
   ),
   mutant(

@@ -38,7 +38,8 @@ async function get(node: ReplicaNode, key: string, consistency: "strong" | "even
 async function restart(node: ReplicaNode, { distrusted = false } = {}): Promise<void> {
   node.crash({ powerCut: false });
   node.identity.bootCount = 0;
-  node.distrusted = distrusted;
+  if (distrusted) node.identity.noteOffline("lacksWrites", "as the test says");
+  else node.identity.storeState = { kind: "trusted", isLossUnrecorded: false };
   await world.within(3_000, node.start());
   await pass(100);
 }

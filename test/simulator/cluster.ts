@@ -119,7 +119,7 @@ export class SimulatedCluster extends ProcessGroup<SimulatedNode, ClusterOptions
       members.every(({ state }) => state !== "leaving") &&
       present.length === members.length &&
       present.every((node) => node.isUp && node.topology.epoch === epoch && this.isMember(node)) &&
-      present.every(({ identity }) => !identity!.hasUnrecordedLoss) &&
+      present.every(({ identity }) => !identity!.storeState.isLossUnrecorded) &&
       present.every(({ driver }) => [...driver.replicas()].every(isSwept))
     );
   }

@@ -31,6 +31,7 @@ import type { ReplicationDriver } from "../../replication/replication-driver.js"
 import { Arrivals } from "../../replication/requests/arrivals.js";
 import type { Topology } from "../../ring/topology.js";
 import { identityIn, NodeIdentity, type SmallFile } from "../../storage/directory/node-identity.js";
+import { isDistrusted } from "../../storage/directory/store-state.js";
 import type { Replay } from "../../storage/journal/journal.js";
 import { StoreClosedError } from "../../storage/errors.js";
 import { INLINE_FORMATS } from "../support/backup-dependencies.js";
@@ -146,7 +147,7 @@ export class SimulatedNode extends SimulatedProcess {
   }
 
   get distrusted(): boolean {
-    return this.identity?.distrusted !== undefined;
+    return this.identity !== undefined && isDistrusted(this.identity.storeState);
   }
 
   get isUp(): boolean {
@@ -362,7 +363,7 @@ export class SimulatedNode extends SimulatedProcess {
     const config = cluster.configOf(this);
     const random = cluster.world.stream(`${this.name}, life ${this.life}`);
     const randomBytes = seededBytes(cluster.world.stream(`keys of ${this.name}, life ${this.life}`));
-    if (this.#acceptsLoss) await (await this.#openIdentity(clock, randomBytes)).acceptLoss();
+    if (this.#acceptsLoss) await (await this.#openIdentity(clock, randomBytes)).noteStore("acceptLoss");
     this.#acceptsLoss = false;
     const identity = await this.#openIdentity(clock, randomBytes);
     const secrets = cluster.secret && new ClusterSecrets([cluster.secret], randomBytes);

@@ -38,7 +38,7 @@ describe("a process that is killed while it writes to its store", () => {
     await once(child, "exit");
 
     const data = await open();
-    expect([data.bootCount, data.distrusted]).toEqual([2, undefined]);
+    expect([data.bootCount, data.storeState.kind]).toEqual([2, "trusted"]);
     const store = await openStore(data.storePath);
     expect(store.recoveredBelowSync).toBe(false);
     for (const [writer, newest] of acknowledged.entries()) {

@@ -1,10 +1,12 @@
 /** Tests how a node handles a store that belongs to another node or has lost its journal. */
-import { cp, rename, rm } from "node:fs/promises";
+import { cp, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import pino from "pino";
 import { newId } from "../../../core/system.js";
 import { acceptLoss } from "../../../cli/accept-loss.js";
+import type { AskStore } from "../../../cluster/peer-store-tracker.js";
+import type { ReplicationDriver } from "../../../replication/replication-driver.js";
 import { NodeStore } from "../../../node/runtime/node-store.js";
 import { RocksFiles } from "../../../node/composition/rocks-files.js";
 import { resolveConfig } from "../../../node/config/resolve.js";
@@ -58,26 +60,60 @@ it.each([false, true])(
     for (let i = 0; i < 2; i++) {
       const { nodeStore, stop } = await start("crashed", 4);
       await stop();
-      expect(nodeStore.distrusted).toBe(!isAccepted);
+      expect(nodeStore.notReadyReason).toMatch(isAccepted ? /^$/ : /^rebuilding/);
     }
   },
 );
 
-async function start(name: string, partitionCount: number) {
+it("a node that learns of a rollback after a damaged journal record has no vote at its next start, even if it exits slowly", async () => {
+  await (await start("mine", 4)).stop();
+  const file = join(parent, "mine", "covey.json");
+  const identity = JSON.parse(await readFile(file, "utf8")) as { storeId: string };
+  await writeFile(file, JSON.stringify({ ...identity, damagedTail: true }));
+  const later = { ...identity, generation: 99, bootCount: 99, startId: "later", startGeneration: 98 };
+  const timers: (() => void)[] = [];
+  const failures: unknown[] = [];
+  const { nodeStore, stop } = await start("mine", 4, {
+    clock: { ...stillClock, every: (_ms, callback) => (timers.push(callback), () => undefined) },
+    askStore: async () => ({ own: later, yours: later }),
+    onFailure: (cause) => void failures.push(cause),
+  });
+  const replication = { replicas: () => [] } as unknown as ReplicationDriver;
+  nodeStore.watch(replication, () => [{ nodeId: "peer", storeId: "theirs", address: "peer" }]);
+  const [askPeers, checkReplicas] = timers.slice(-2);
+  askPeers!();
+  await expect.poll(() => failures).toMatchObject([{ code: "StoreOutdated" }]);
+  checkReplicas!();
+  await nodeStore.stop();
+  await stop();
+  const next = await start("mine", 4);
+  await next.stop();
+  expect(next.nodeStore.notReadyReason).toMatch(/older copy/);
+});
+
+async function start(
+  name: string,
+  partitionCount: number,
+  {
+    clock = stillClock,
+    askStore = (async () => "unreachable") as AskStore,
+    onFailure = (cause: unknown): void => {
+      throw cause;
+    },
+  } = {},
+) {
   const directory = await DataDirectory.open({ path: join(parent, name), durability: "fsync", newId });
   const { config } = resolveConfig({
     flags: { dataDirectory: "unused", ballastBytes: "0" },
     environment: {},
   });
-  const context = { directory, config, clock: stillClock };
+  const context = { directory, config, clock };
   const nodeStore = new NodeStore({
     ...context,
-    platform: { storeFiles: new RocksFiles(context, 256), askStore: async () => "unreachable" },
+    platform: { storeFiles: new RocksFiles(context, 256), askStore },
     notifyPeer: () => undefined,
     logger: pino({ enabled: false }),
-    onFailure: (cause) => {
-      throw cause;
-    },
+    onFailure,
   });
   try {
     if (directory.cluster === undefined)

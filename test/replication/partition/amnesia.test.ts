@@ -37,7 +37,7 @@ async function forgottenWrite(seed: number, options: { readonly distrusted: bool
   cluster.network.healAll();
   const lastIndex = WRITES + 2;
   await replaceRow(world, n3, { family: 0, key: logKey(lastIndex) });
-  n3.distrusted = options.distrusted;
+  if (options.distrusted) n3.identity.noteOffline("lacksWrites", "as the test says");
   await cluster.startNode(n3);
   const read = async (from: ReplicaNode): Promise<number | null> =>
     decodeRead(
@@ -60,7 +60,7 @@ describe("a replica whose disk lost a committed write that only one other replic
     expect(await read(n3)).toBe(1_000);
     // n3 can now be part of a majority again.
     n1.crash({ powerCut: true });
-    n3.distrusted = false;
+    expect(n3.distrusted).toBe(false);
     await world.run(world.nowMs + 3_000);
     expect(await read(n2)).toBe(1_000);
   });
@@ -74,7 +74,7 @@ describe("a replica whose disk lost a committed write that only one other replic
     const { world, cluster, nodes, read } = await forgottenWrite(2, { distrusted: true });
     const [n1, n2, n3] = nodes;
     n2.crash({ powerCut: false });
-    n2.distrusted = true;
+    n2.identity.noteOffline("lacksWrites", "as the test says");
     await cluster.startNode(n1);
     await cluster.startNode(n2);
     await world.run(world.nowMs + 20_000);
@@ -101,7 +101,7 @@ test("a leader that has lost data steps down, although its links are up, and get
   await world.run(world.nowMs + 100);
   n1.crash({ powerCut: false });
   cluster.network.healAll();
-  n1.distrusted = true;
+  n1.identity.noteOffline("lacksWrites", "as the test says");
   await cluster.startNode(n1);
   await world.run(world.nowMs + 15_000);
   expect(replicaOf(n2).commitIndex).toBeGreaterThan(WRITES + 2);
@@ -119,7 +119,7 @@ test("two of five replicas that both lost their Paxos promises recover without w
   await world.within(2_000, n1!.driver.write(0, command, {}));
   for (const node of [n2!, n4!]) {
     node.crash({ powerCut: false });
-    node.distrusted = true;
+    node.identity.noteOffline("lacksWrites", "as the test says");
   }
   for (const node of [n2!, n4!]) await cluster.startNode(node);
   await world.run(world.nowMs + 15_000);

@@ -52,19 +52,19 @@ async function lostOnN3(writes: number, elections = 0) {
 describe("a replica that lost a committed write because its last journal record is damaged", () => {
   test("holds up reads until the replica that has the write is back, and needs no snapshot", async () => {
     const { cluster, n1, n2, n3, read, start, quarantines } = await lostOnN3(1);
-    n3.identity.hasDamagedTail = true;
+    n3.identity.noteOffline("damagedTail");
     await start(n2, n3);
     await expect(read(n2)).rejects.toMatchObject({ code: "ServiceUnavailable" });
     await start(n1);
     for (const node of cluster.nodes) expect(await read(node)).toBe(ACKNOWLEDGED);
-    expect(n3.identity.hasDamagedTail).toBe(false);
+    expect(n3.identity.storeState.kind).toBe("trusted");
     expect(n3.driver.handoff.transfersBegun).toBe(0);
     expect(quarantines()).toEqual([0, 0, 0]);
   });
 
   test("helps elect no leader that lacks the write, even if the replica that has it returns only briefly", async () => {
     const { cluster, n1, n2, n3, pass, read, start } = await lostOnN3(1);
-    n3.identity.hasDamagedTail = true;
+    n3.identity.noteOffline("damagedTail");
     cluster.network.cut("n1", "n2", true);
     for (const node of [n1, n2, n3]) await cluster.startNode(node);
     const { consensus } = n3.driver.replicaOf(0)!;
@@ -80,7 +80,7 @@ describe("a replica that lost a committed write because its last journal record 
 
   test("does not ask its voters to take over if it campaigns right after it has recovered", async () => {
     const { cluster, n1, n2, n3, pass, put, start } = await lostOnN3(1);
-    n3.identity.hasDamagedTail = true;
+    n3.identity.noteOffline("damagedTail");
     await start(n1, n2);
     await cluster.startNode(n3);
     const { world, network } = cluster;
@@ -97,11 +97,11 @@ describe("a replica that lost a committed write because its last journal record 
 
   test("recovers the write although every replica's last record is damaged", async () => {
     const { cluster, n1, n2, n3, pass, read, start } = await lostOnN3(1);
-    for (const { identity } of cluster.nodes) identity.hasDamagedTail = true;
+    for (const { identity } of cluster.nodes) identity.noteOffline("damagedTail");
     await start(n2, n3, n1);
     expect(await read(n2)).toBe(ACKNOWLEDGED);
     await pass(3_000);
-    expect(cluster.nodes.map(({ identity }) => identity.hasDamagedTail)).toEqual([false, false, false]);
+    expect(cluster.nodes.map(({ identity }) => identity.storeState.kind)).toEqual(Array(3).fill("trusted"));
   });
 });
 
@@ -133,11 +133,17 @@ describe("a replica that returns with committed entries that the majority lost a
     expect(await read(n1, "eventual")).toBe(4);
   });
 
-  test.each([1, 20])(
-    "never overrides writes made after an operator accepted the data loss (%i lost writes)",
-    async (lost) => {
+  test.each([
+    { lost: 1, isKilled: false },
+    { lost: 20, isKilled: false },
+    { lost: 20, isKilled: true },
+  ])(
+    "never overrides writes made after an operator accepted the data loss: %o",
+    async ({ lost, isKilled }) => {
       const { cluster, n1, n2, n3, pass, put, read, start, quarantines } = await lostOnN3(lost, 4);
-      n3.identity.acceptLoss();
+      n3.identity.noteOffline("acceptLoss");
+      // The first start is killed after it has opened the store, and before it has written a promise.
+      if (isKilled) n3.identity.noteOffline("opened");
       await start(n2, n3);
       for (let i = 0; i < 15; i++) await put(n2, LATER);
       await start(n1);

@@ -76,7 +76,7 @@ export class NodeNemesis extends Nemesis<SimulatedNode> {
         return this.#mayUnmount(victim) && this.#begin(this.#startEmpty(victim, durationMs));
       }
       case "needlessAcceptLoss":
-        return node.isUp && !node.identity!.hasDamagedTail && this.#acceptLoss(node);
+        return node.isUp && node.identity!.storeState.kind !== "damaged" && this.#acceptLoss(node);
       case "wrongDate":
         return this.#begin(this.#setDate([node], fault));
       case "wrongDateEverywhere":
@@ -112,7 +112,7 @@ export class NodeNemesis extends Nemesis<SimulatedNode> {
       (member) => !present.some(({ nodeId }) => nodeId === member.nodeId),
     );
     for (const node of nodesUp.filter(
-      ({ identity, distrusted }) => isVoterGone && identity!.hasDamagedTail && !distrusted,
+      ({ identity }) => isVoterGone && identity!.storeState.kind === "damaged",
     )) {
       this.#acceptLoss(node);
     }

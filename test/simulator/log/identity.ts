@@ -1,6 +1,12 @@
 /** The state that a node keeps outside its store, simulating `covey.json`. Every change is durable immediately. */
 import type { NodeId } from "../../../core/ids.js";
 import type { GenerationRecord } from "../../../storage/directory/store-admission.js";
+import {
+  fromStored,
+  nextStoreState,
+  toStored,
+  type StoreEvent,
+} from "../../../storage/directory/store-state.js";
 
 /**
  * Returns the id of a node's nth start. The ids are unique and short enough to read, but deliberately not monotonic.
@@ -14,10 +20,7 @@ export class SimulatedIdentity implements GenerationRecord {
   storeGeneration = 0;
   bootCount = 0;
   startGeneration = 0;
-  distrusted: string | undefined;
-  hasDamagedTail = false;
-  isLossAccepted = false;
-  #isNextLossAccepted = false;
+  storeState = fromStored({});
   /**
    * Number of times the node has started. Unlike `bootCount`, it is not rolled back when an old copy of the data
    * directory is restored.
@@ -37,24 +40,22 @@ export class SimulatedIdentity implements GenerationRecord {
     this.#starts++;
     this.bootCount++;
     this.startGeneration = 0;
-    this.isLossAccepted = this.#isNextLossAccepted;
-    this.#isNextLossAccepted = false;
+    this.storeState = fromStored(toStored(this.storeState));
   }
 
-  /** Simulates an operator running `covey accept-loss` while the node is stopped. */
-  acceptLoss(): void {
-    this.distrusted = undefined;
-    this.hasDamagedTail = false;
-    this.#isNextLossAccepted = true;
+  /** Applies an event while the node is stopped, as `covey accept-loss` does. */
+  noteOffline(...event: StoreEvent): void {
+    this.storeState = nextStoreState(fromStored(toStored(this.storeState)), ...event);
   }
 
-  async distrust(reason: string): Promise<void> {
-    this.distrusted ??= reason;
+  async noteStore(...event: StoreEvent): Promise<void> {
+    this.storeState = nextStoreState(this.storeState, ...event);
   }
 
   async recordStart(startGeneration: number): Promise<void> {
     this.startGeneration = startGeneration;
     this.storeGeneration = startGeneration + 1;
+    this.storeState = nextStoreState(this.storeState, "opened");
   }
 
   noteGeneration(generation: number): void {
@@ -67,7 +68,7 @@ export class SimulatedIdentity implements GenerationRecord {
 
   /** Snapshots the persistent fields. Returns a function that restores them. */
   copy(): () => void {
-    const { storeGeneration, bootCount, distrusted, hasDamagedTail } = this;
-    return () => void Object.assign(this, { storeGeneration, bootCount, distrusted, hasDamagedTail });
+    const { storeGeneration, bootCount, storeState } = this;
+    return () => void Object.assign(this, { storeGeneration, bootCount, storeState });
   }
 }

@@ -11,6 +11,7 @@ import { ReplicationDriver } from "../../../replication/replication-driver.js";
 import { SystemMachine } from "../../../replication/system-group/system-machine.js";
 import type { PeerStoreTracker } from "../../../cluster/peer-store-tracker.js";
 import { CachedStore } from "../../../storage/cache/cached-store.js";
+import { isDistrusted } from "../../../storage/directory/store-state.js";
 import { StoreOutdatedError } from "../../../storage/errors.js";
 import type { Replay } from "../../../storage/journal/journal.js";
 import { cacheBytesOf } from "../../support/cache-budgets.js";
@@ -47,11 +48,7 @@ export class ReplicaNode extends SimulatedProcess {
   }
 
   get distrusted(): boolean {
-    return this.identity.distrusted !== undefined;
-  }
-
-  set distrusted(distrusted: boolean) {
-    this.identity.distrusted = distrusted ? "as the test says" : undefined;
+    return isDistrusted(this.identity.storeState);
   }
 
   get stores(): PeerStoreTracker {
@@ -114,9 +111,7 @@ export class ReplicaNode extends SimulatedProcess {
         machineOf: (nodeId) => nodeId,
         isDead: (nodeId) => !transport.isLinked(nodeId),
       },
-      distrusted: () => this.distrusted,
-      hasDamagedTail: () => this.identity.hasDamagedTail,
-      isLossAccepted: this.identity.isLossAccepted,
+      storeState: () => this.identity.storeState,
       isLeaving: (nodeId) => options.isLeaving?.(nodeId) === true,
       onFailure: (error) => this.failed(clock, error),
       onCorruption: (found) => options.observer?.corrupted(this, found),
@@ -131,16 +126,18 @@ export class ReplicaNode extends SimulatedProcess {
       () => this.failed(clock, new StoreOutdatedError(this.nodeId)),
     );
     clock.every(TRUST_MS, () => {
-      if (this.distrusted && [...driver.replicas()].every(({ consensus }) => consensus.canVote))
-        this.distrusted = false;
-      if (
-        this.identity.hasDamagedTail &&
-        ![...driver.replicas()].some(({ consensus }) => consensus.isRecoveringTail)
-      )
-        store.write([], { sync: "always" }).then(
-          () => (this.identity.hasDamagedTail = false),
-          (error: unknown) => this.failed(clock, error),
-        );
+      const { kind } = this.identity.storeState;
+      const replicas = [...driver.replicas()].map(({ consensus }) => consensus);
+      const fail = (error: unknown) => this.failed(clock, error);
+      if (kind === "distrusted" && replicas.every(({ canVote }) => canVote))
+        this.identity.noteStore("allRebuilt").catch(fail);
+      if (kind === "damaged" && !replicas.some(({ isRecoveringTail }) => isRecoveringTail))
+        store
+          .write([], { sync: "always" })
+          .then(() =>
+            this.identity.storeState.kind === kind ? this.identity.noteStore("logsCompared") : undefined,
+          )
+          .catch(fail);
     });
     options.observer?.ready(this);
     world.trace(`${this.nodeId} started, life ${this.life}`);
@@ -149,8 +146,8 @@ export class ReplicaNode extends SimulatedProcess {
   protected exited(journal: Omit<Replay, "writes"> | undefined): void {
     this.#driver = undefined;
     this.#stores = undefined;
-    if (journal?.hasGap === true) this.identity.distrusted ??= "the journal has a gap";
-    if (journal?.hasDamagedTail === true) this.identity.hasDamagedTail = true;
+    if (journal?.hasGap === true) this.identity.noteOffline("lacksWrites", "the journal has a gap");
+    if (journal?.hasDamagedTail === true) this.identity.noteOffline("damagedTail");
   }
 
   protected copyIdentity(): () => void {

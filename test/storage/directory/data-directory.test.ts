@@ -4,6 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { NodeKey } from "../../../core/node-key.js";
 import { newId } from "../../../core/system.js";
 import { DataDirectory, type DataDirectoryOptions } from "../../../storage/directory/data-directory.js";
+import { toStored } from "../../../storage/directory/store-state.js";
 import { systemFileSync } from "../../../storage/directory/file-sync.js";
 import { DATA_FORMAT } from "../../../storage/directory/node-identity.js";
 import { needs } from "../../harness/requirements.js";
@@ -233,22 +234,22 @@ describe("a data directory", () => {
 
   it("keeps the mark that it may have lost writes across restarts, until the mark is cleared", async () => {
     let directory = await open();
-    await directory.distrust("first reason");
-    await directory.distrust("second reason");
+    await directory.noteStore("lacksWrites", "first reason");
+    await directory.noteStore("lacksWrites", "second reason");
     await directory.close();
     directory = await open();
-    expect(directory.distrusted).toBe("first reason");
-    await directory.trust();
+    expect(toStored(directory.storeState).distrusted).toBe("first reason");
+    await directory.noteStore("allRebuilt");
     await directory.close();
     directory = await open();
-    expect(directory.distrusted).toBeUndefined();
+    expect(toStored(directory.storeState).distrusted).toBeUndefined();
     await directory.close();
   });
 
   it("is marked as possibly missing writes if it ran without fsync and the machine crashed", async () => {
     await (await open({ durability: "os" })).abandon();
     const directory = await open({ durability: "os", machineBoot: async () => "boot 2" });
-    expect(directory.distrusted).toContain("durability os");
+    expect(toStored(directory.storeState).distrusted).toContain("durability os");
     await directory.close();
   });
 
@@ -256,7 +257,7 @@ describe("a data directory", () => {
     const unknown = { durability: "os", machineBoot: async () => undefined } as const;
     await (await open(unknown)).abandon();
     const directory = await open(unknown);
-    expect(directory.distrusted).toBeDefined();
+    expect(toStored(directory.storeState).distrusted).toBeDefined();
     await directory.close();
   });
 
@@ -266,7 +267,7 @@ describe("a data directory", () => {
     await (await open({ durability: "os", machineBoot: async () => "boot 2" })).close();
     await (await open({ durability: "fsync", machineBoot: async () => "boot 2" })).abandon();
     const directory = await open({ durability: "os", machineBoot: async () => "boot 3" });
-    expect(directory.distrusted).toBeUndefined();
+    expect(toStored(directory.storeState).distrusted).toBeUndefined();
     await directory.close();
   });
 });

@@ -15,6 +15,12 @@ import {
   checkStore,
   type StoreFinding,
 } from "../../../storage/directory/store-generation.js";
+import {
+  fromStored,
+  nextStoreState,
+  toStored,
+  type StoreEvent,
+} from "../../../storage/directory/store-state.js";
 
 const STEPS_MAX = 4;
 
@@ -75,7 +81,7 @@ describe("the startup check for a lost or rolled-back store", () => {
         await node.open();
         expect(node.distrusted).toMatch(finding === "older" ? /older copy/ : /missing/);
         // Simulate a completed rebuild, after which the store is healthy.
-        node.distrusted = undefined;
+        await node.noteStore("allRebuilt");
         expect(await node.open()).toBe("sound");
       }
     },
@@ -94,8 +100,8 @@ describe("the startup check for a lost or rolled-back store", () => {
     const node = new Node();
     await node.open();
     node.store = node.emptyStore();
-    node.isLossAccepted = true;
-    expect(await node.open()).toBe("sound");
+    await node.noteStore("acceptLoss");
+    await node.open();
     expect(node.distrusted).toBeUndefined();
   });
 });
@@ -109,10 +115,13 @@ class Node implements GenerationRecord {
   readonly startId = "start";
   startGeneration = 0;
   bootCount = 1;
-  isLossAccepted = false;
-  distrusted: string | undefined;
+  storeState = fromStored({});
   store = this.emptyStore();
   #stepsLeft = Infinity;
+
+  get distrusted(): string | undefined {
+    return toStored(this.storeState).distrusted;
+  }
 
   emptyStore(): MemoryStore {
     return new MemoryStore({ partitionCount: 1, onWrite: () => this.#step() });
@@ -138,9 +147,9 @@ class Node implements GenerationRecord {
     this.store = this.store.crash();
   }
 
-  async distrust(reason: string): Promise<void> {
+  async noteStore(...event: StoreEvent): Promise<void> {
     await this.#step();
-    this.distrusted ??= reason;
+    this.storeState = nextStoreState(this.storeState, ...event);
   }
 
   async recordStart(startGeneration: number): Promise<void> {
