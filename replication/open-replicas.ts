@@ -7,6 +7,7 @@ import { votersOf, type Configuration } from "../ring/configuration.js";
 import { isDistrusted, type StoreState } from "../storage/directory/store-state.js";
 import { type Family, familyOf } from "../storage/store.js";
 import { isReplica, isVoter, replicasOf } from "./consensus/quorum.js";
+import { firstStanding } from "./consensus/standing.js";
 import type { NodeContext } from "./context/node-context.js";
 import { rangeOf } from "./log/range-record.js";
 import { withLostState, isBlank, restorePartition, type Restored } from "./log/restore.js";
@@ -290,12 +291,11 @@ export class OpenReplicas implements TwinHost {
     const found = state !== undefined && isDistrusted(state) ? withLostState(read) : read;
     // A new learner starts with a snapshot, because the log may have been trimmed (R18).
     const waits = configuration.learners.includes(this.#context.self) && isBlank(found);
-    const hasDamagedTail = !found.forgotten && state?.kind === "damaged";
-    const hasLostLog =
+    const mustFollow =
       this.#isAfterLoss &&
       found.tail.lastIndex === 0 &&
       votersOf(configuration).some((voter) => voter !== this.#context.self);
-    const restored = { ...found, complete: found.complete && !waits, hasDamagedTail, hasLostLog };
+    const restored = { ...found, complete: found.complete && !waits };
     const range = rangeOf(
       { partition: system ? 0 : partition, foundingCount: this.#foundingCount },
       restored.range,
@@ -308,6 +308,7 @@ export class OpenReplicas implements TwinHost {
       configuration,
       machine: system ? systemMachine : machine,
       restored,
+      standing: firstStanding(restored, { hasDamagedTail: state?.kind === "damaged", mustFollow }),
       range,
       host: this,
       twin,

@@ -6,6 +6,7 @@ import { singleFlight } from "../../core/async/single-flight.js";
 import { StartError } from "../../core/start-error.js";
 import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import type { Replica } from "../../replication/consensus/replica.js";
+import { isRecoveringTail } from "../../replication/consensus/standing.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import { PeerStoreTracker, type StorePeer } from "../../cluster/peer-store-tracker.js";
 import { votersOf } from "../../ring/configuration.js";
@@ -226,7 +227,7 @@ export class NodeStore {
   }
 
   get #recoveringTails(): Replica[] {
-    return this.#replicas.filter(({ isRecoveringTail }) => isRecoveringTail);
+    return this.#replicas.filter(({ standing }) => isRecoveringTail(standing));
   }
 
   get #replicas(): Replica[] {

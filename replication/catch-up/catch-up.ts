@@ -43,11 +43,6 @@ const SOURCE_LAG_MAX = 1_000;
 interface CatchingUpReplica extends ReceivingReplica {
   readonly visibleIndex: LogIndex;
   readonly writer: { readonly unsyncedBytes: number; afterDurable(callback: () => void): void };
-  /**
-   * True while the replica does not know what it has promised or accepted. No transfer starts in this state, because it
-   * would restore the vote too early.
-   */
-  readonly hasLostMemory: boolean;
   readonly recovery: ReceivingReplica["recovery"] & { quarantine(cause: unknown): void };
 }
 
@@ -138,7 +133,7 @@ export class CatchUp {
     if (this.#asked !== undefined || this.#isPaused) return;
     const best = this.#bestPeer();
     if (this.receiver.isTransferWanted) {
-      if (best !== undefined && !this.#replica.hasLostMemory)
+      if (best !== undefined && !this.#replica.consensus.hasForgotten)
         this.#askTransfer(this.#namedSource(best.commitIndex) ?? best.peer, nowMs);
       return;
     }
@@ -161,7 +156,7 @@ export class CatchUp {
    */
   startAsLearner(nowMs: number): void {
     const source = this.#namedSource(0);
-    if (source !== undefined && !this.#replica.hasLostMemory) this.#askTransfer(source, nowMs);
+    if (source !== undefined && !this.#replica.consensus.hasForgotten) this.#askTransfer(source, nowMs);
   }
 
   /** Trimming past this log index would force a peer to restart its transfer. Infinity if there is no limit. */

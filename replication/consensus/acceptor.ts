@@ -8,37 +8,25 @@
 import { compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import type { BallotPromise } from "./ballot-promise.js";
-import {
-  compareLogs,
-  type Accept,
-  type CaughtUp,
-  type CommitReply,
-  type Confirm,
-  type Fetch,
-  type LogEnd,
-  type LogEntry,
-  type Prepare,
-  type PreVote,
-  type Promised,
+import type {
+  Accept,
+  CaughtUp,
+  CommitReply,
+  Confirm,
+  Fetch,
+  LogEntry,
+  Prepare,
+  PreVote,
+  Promised,
 } from "./messages.js";
 import type { OutgoingMessages } from "./outgoing-messages.js";
 import { isVoter } from "./quorum.js";
 import type { ReplicaLog } from "./replica-log.js";
 import type { DiskRequest, Outgoing } from "./replica-output.js";
 import { headerOf, type ReplicaParts } from "./replica-parts.js";
+import { canVote, endsTooEarly } from "./standing.js";
 
 export class Acceptor {
-  /**
-   * False while the replica lacks its data (wiped, or in a transfer). It then accepts no entries and makes no promises
-   * (R16).
-   */
-  isComplete: boolean;
-  /**
-   * Set while a damaged journal record may have cost the log some entries (R39). Any log that reaches this position
-   * contains those entries. `"unknown"` means that the position is not known yet and that a promise may have been lost
-   * too.
-   */
-  requiredEnd: LogEnd | "unknown" | undefined;
   readonly #parts: ReplicaParts;
   readonly #log: ReplicaLog;
   readonly #promise: BallotPromise;
@@ -48,8 +36,7 @@ export class Acceptor {
   #heardMs = -Infinity;
 
   /** `standAside` is called when another node leads or is campaigning, so this replica must stop doing either. */
-  constructor(parts: ReplicaParts, isComplete: boolean, standAside: () => void) {
-    this.isComplete = isComplete;
+  constructor(parts: ReplicaParts, standAside: () => void) {
     this.#parts = parts;
     this.#log = parts.log;
     this.#promise = parts.promise;
@@ -58,13 +45,7 @@ export class Acceptor {
   }
 
   get canVote(): boolean {
-    return this.isComplete && this.requiredEnd !== "unknown";
-  }
-
-  /** Whether the given log holds every entry that this replica may have lost (R39). */
-  reachesRequiredEnd(log: LogEnd): boolean {
-    const end = this.requiredEnd;
-    return end === undefined || (end !== "unknown" && compareLogs(log, end) >= 0);
+    return canVote(this.#parts.standing);
   }
 
   /** The node we last promised. Undefined before the first promise, or if that node is no longer a voter. */
@@ -100,7 +81,7 @@ export class Acceptor {
     // Round 0 is never a real ballot. Such a Prepare only queries our state (see voter-state-query.ts).
     const asked = message.ballot.round === 0;
     const isNewest = order > 0 || (order === 0 && from === before.nodeId);
-    const granted = !asked && isNewest && this.reachesRequiredEnd(message);
+    const granted = !asked && isNewest && !endsTooEarly(this.#parts.standing, message);
     if (granted && order > 0) {
       this.#standAside();
       this.#promise.raise(message.ballot);

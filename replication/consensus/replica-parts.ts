@@ -7,6 +7,7 @@ import type { MessageHeader } from "./messages.js";
 import type { OutgoingMessages } from "./outgoing-messages.js";
 import type { ReplicaLog } from "./replica-log.js";
 import type { ReplicaSettings } from "./replica-settings.js";
+import type { Standing } from "./standing.js";
 
 export interface ReplicaParts {
   readonly partition: PartitionId;
@@ -16,8 +17,9 @@ export interface ReplicaParts {
   readonly log: ReplicaLog;
   readonly promise: BallotPromise;
   readonly outgoing: OutgoingMessages;
-  /** The latest configuration. Only replica.ts replaces it. */
+  /** Only replica.ts replaces these two. */
   configuration: Configuration;
+  standing: Standing;
 }
 
 /** Returns the header for this replica's messages. */

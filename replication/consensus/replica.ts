@@ -42,6 +42,8 @@ import { ReplicaLog } from "./replica-log.js";
 import type { DiskRequest, LogWrite, Outgoing, Output } from "./replica-output.js";
 import { headerOf, type ReplicaParts } from "./replica-parts.js";
 import { DEFAULT_REPLICA_SETTINGS, type ReplicaSettings } from "./replica-settings.js";
+import { endsTooEarly, hasData, mayCampaign, nextStanding } from "./standing.js";
+import type { Standing, StandingEvent } from "./standing.js";
 
 export class Replica {
   readonly partition: PartitionId;
@@ -62,13 +64,13 @@ export class Replica {
   /** For each write that is not yet durable, our last index and the ballot we held when it was issued. */
   #writesInFlight: { mark: number; lastIndex: LogIndex; ballot: Ballot }[] = [];
   #lost = false;
-  #mustFollow: boolean;
 
   constructor(options: {
     readonly partition: PartitionId;
     readonly self: NodeId;
     readonly boot: number;
     readonly configuration: Configuration;
+    readonly standing: Standing;
     readonly random: Random;
     readonly settings?: ReplicaSettings;
     /** The state loaded from disk. `tail` must reach back to `commitIndex`. */
@@ -76,14 +78,6 @@ export class Replica {
       readonly promised: Ballot;
       readonly commitIndex: LogIndex;
       readonly tail: LogTail;
-      readonly canVote: boolean;
-      /**
-       * True if the latest promise and entries may have been lost. The replica then cannot vote until `requireAtLeast`
-       * is called (R39).
-       */
-      readonly hasDamagedTail?: boolean;
-      /** True if an operator has accepted the loss of this replica's whole log. */
-      readonly hasLostLog?: boolean;
     };
   }) {
     const { partition, self, boot, restored, ...shared } = options;
@@ -92,12 +86,10 @@ export class Replica {
     this.#log = new ReplicaLog(partition, restored.tail, restored.commitIndex);
     const parts = { log: this.#log, promise: this.#promise, outgoing: this.#outgoing };
     this.#parts = { partition, self, settings: DEFAULT_REPLICA_SETTINGS, ...shared, ...parts };
-    this.#acceptor = new Acceptor(this.#parts, restored.canVote, () => this.#standAside());
-    if (restored.hasDamagedTail === true) this.#acceptor.requiredEnd = "unknown";
-    this.#mustFollow = restored.hasLostLog === true;
+    this.#acceptor = new Acceptor(this.#parts, () => this.#standAside());
     this.#campaign = new Campaign(this.#parts);
     // Raise the promise to the log's last ballot, in case the node crashed between storing a transfer and raising it.
-    if (restored.canVote) this.promiseAtLeast(this.#log.lastBallot);
+    if (this.isComplete) this.promiseAtLeast(this.#log.lastBallot);
   }
 
   // State that the driver can read.
@@ -136,32 +128,28 @@ export class Replica {
     return this.#log.tail;
   }
 
+  get standing(): Standing {
+    return this.#parts.standing;
+  }
+
   get canVote(): boolean {
     return this.#acceptor.canVote;
   }
 
+  /** No transfer starts while this is true, because it would restore the vote too early. */
+  get hasForgotten(): boolean {
+    return this.standing.kind === "forgotten";
+  }
+
   /** False if the replica needs a transfer to regain its vote. */
   get isComplete(): boolean {
-    return this.#acceptor.isComplete;
-  }
-
-  /**
-   * True while the log may lack entries from a damaged journal record. Becomes false once they are all back and handed
-   * to the driver for writing (R39).
-   */
-  get isRecoveringTail(): boolean {
-    return this.#acceptor.requiredEnd !== undefined;
-  }
-
-  /** Whether this replica votes but does not campaign. Otherwise two empty replicas could outvote an intact one (R42). */
-  get mustFollow(): boolean {
-    return this.#mustFollow;
+    return hasData(this.standing);
   }
 
   /** Ends `mustFollow` once this replica has committed an entry of the current leader, or no voter has any entry. */
   mayStopFollowing(areAllEmpty: boolean): void {
     if (areAllEmpty || (this.commitIndex > 0 && sameBallot(this.commitBallot, this.promised)))
-      this.#mustFollow = false;
+      this.#note("followed");
   }
 
   /** Whether a log with these contiguous entries is known to differ from our committed entries (R40). */
@@ -265,8 +253,7 @@ export class Replica {
   campaign(nowMs: number, options: { readonly skipPreVote?: boolean } = {}): void {
     this.#nowMs = nowMs;
     const isBusy = this.isLeading || this.isCampaigning;
-    if (isBusy || !this.canVote || !isVoter(this.configuration, this.#parts.self)) return;
-    if (this.isRecoveringTail || this.#mustFollow) return;
+    if (isBusy || !mayCampaign(this.standing) || !isVoter(this.configuration, this.#parts.self)) return;
     if (options.skipPreVote === true) this.#campaign.prepare(nowMs);
     else this.#campaign.begin(nowMs);
   }
@@ -390,7 +377,7 @@ export class Replica {
   installed(index: LogIndex, ballot: Ballot): void {
     this.#log.reset(index, ballot);
     this.promiseAtLeast(ballot);
-    this.#acceptor.isComplete = true;
+    this.#note("installed");
   }
 
   /**
@@ -402,14 +389,10 @@ export class Replica {
     if (compareBallots(ballot, this.promised) > 0) this.#promise.raise(ballot);
   }
 
-  /**
-   * Records the highest promise and log position that a damaged journal record could have held (R39). The replica then
-   * accepts entries again. Until its log reaches `end`, it does not campaign and votes only for candidates whose logs
-   * reach `end`.
-   */
+  /** Records the highest promise and log position that this replica could have lost, as the other voters report (R16, R39). */
   requireAtLeast(promised: Ballot, end: LogEnd): void {
     this.promiseAtLeast(promised);
-    this.#acceptor.requiredEnd = end;
+    this.#note("replied", end);
   }
 
   /**
@@ -417,7 +400,7 @@ export class Replica {
    * about to replace the data on disk.
    */
   forget(): void {
-    this.#acceptor.isComplete = false;
+    this.#note("discarded");
     this.#log.forget();
     this.#outgoing.dropAfterWrite();
     this.#standAside();
@@ -450,7 +433,8 @@ export class Replica {
   takeOutput(): Output {
     const proposer = this.#proposer;
     proposer?.sendToFollowers(this.#nowMs);
-    if (this.#acceptor.reachesRequiredEnd(this.#log)) this.#acceptor.requiredEnd = undefined;
+    if (this.standing.requiredEnd !== undefined && !endsTooEarly(this.standing, this.#log))
+      this.#note("reachedEnd");
     let write: LogWrite | undefined;
     if (this.#log.isChanged || this.#promise.isChanged) {
       write = this.#log.takeWrite(++this.#mark, this.#promise.takeChange());
@@ -488,6 +472,10 @@ export class Replica {
   releaseTail(appliedIndex: LogIndex): void {
     if (this.#proposer !== undefined) this.#log.learnMatched(this.#proposer.matchedEverywhere);
     this.#log.release(appliedIndex, this.#parts.settings.tailBytesMax);
+  }
+
+  #note(...event: StandingEvent): void {
+    this.#parts.standing = nextStanding(this.standing, ...event);
   }
 
   #assertMayAppend(): void {

@@ -54,10 +54,6 @@ export interface Restored {
   readonly corruption?: unknown;
   /** True if the replica's promise or the end of its log is unknown (see voter-state-query.ts). */
   readonly forgotten: boolean;
-  /** True if the latest promise and entries may have been in a damaged journal record (R39). */
-  readonly hasDamagedTail?: boolean;
-  /** True if an operator has accepted the loss of the whole log (R42). */
-  readonly hasLostLog?: boolean;
 }
 
 /** The limit keeps a page to about 50 MB when each entry holds a 400 KB item. */

@@ -8,6 +8,7 @@ import { isMoving, isQuorum, votersOf } from "../../ring/configuration.js";
 import type { NodeContext } from "../context/node-context.js";
 import { isVoter } from "../consensus/quorum.js";
 import type { Replica } from "../consensus/replica.js";
+import { mayCampaign } from "../consensus/standing.js";
 
 /** How long each replica in turn gets to commit leftover entries before the next one tries. */
 const FINISH_MS = 3_000;
@@ -60,8 +61,8 @@ export class Leadership {
 
   /** Whether this replica cannot vote, is still recovering its log, or should let another voter lead. */
   get isIneligible(): boolean {
-    const { canVote, isRecoveringTail, mustFollow, configuration } = this.#consensus;
-    return !canVote || isRecoveringTail || mustFollow || this.#context.shouldYield(configuration);
+    const { standing, configuration } = this.#consensus;
+    return !mayCampaign(standing) || this.#context.shouldYield(configuration);
   }
 
   get mayLead(): boolean {

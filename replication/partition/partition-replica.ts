@@ -32,6 +32,7 @@ import {
 } from "./request.js";
 import { Replica } from "../consensus/replica.js";
 import type { DiskRequest } from "../consensus/replica-output.js";
+import type { Standing } from "../consensus/standing.js";
 import type { Restored } from "../log/restore.js";
 import { ScrubSource } from "../scrub/scrub-source.js";
 import { ReplicaRecovery } from "./replica-recovery.js";
@@ -76,6 +77,7 @@ export class PartitionReplica {
     readonly configuration: Configuration;
     readonly machine: PartitionMachine;
     readonly restored: Restored;
+    readonly standing: Standing;
     readonly range: PartitionRange;
     readonly host: TwinHost;
     readonly twin: StoredTwin | undefined;
@@ -113,14 +115,8 @@ export class PartitionReplica {
       configuration: options.configuration,
       random: context.random,
       settings: context.settings.consensus,
-      restored: {
-        promised: restored.promised,
-        commitIndex: restored.applied.index,
-        tail: restored.tail,
-        canVote: restored.complete,
-        hasDamagedTail: restored.hasDamagedTail === true,
-        hasLostLog: restored.hasLostLog === true,
-      },
+      standing: options.standing,
+      restored: { promised: restored.promised, commitIndex: restored.applied.index, tail: restored.tail },
     });
     this.#positions = new Positions(this.consensus);
     this.log = new LogRetention({
@@ -184,7 +180,7 @@ export class PartitionReplica {
     this.scrub = new ScrubSource({ context, replica: this });
     if (!restored.complete) this.catchUp.receiver.needTransfer(restored.accepted);
     const { consensus, catchUp } = this;
-    this.#voteRecovery = new VoteRecovery({ context, consensus, catchUp, forgotten: restored.forgotten });
+    this.#voteRecovery = new VoteRecovery({ context, consensus, catchUp });
     this.recovery = new ReplicaRecovery({
       context,
       consensus,
@@ -452,7 +448,7 @@ export class PartitionReplica {
   ): void {
     if (this.#voteRecovery.maintain()) this.#context.wake(this);
     this.catchUp.maintain(nowMs);
-    if (this.consensus.mustFollow) this.consensus.mayStopFollowing(this.catchUp.areAllVotersEmpty);
+    if (this.consensus.standing.mustFollow) this.consensus.mayStopFollowing(this.catchUp.areAllVotersEmpty);
     this.scrub.maintain(nowMs);
     this.twin.advance();
     this.operations.expire(nowMs);
@@ -568,14 +564,6 @@ export class PartitionReplica {
   /** See `ReplicaRecovery.readFailed`. */
   readFailed(error: unknown): void {
     this.recovery.readFailed(error);
-  }
-
-  /**
-   * True while the replica does not know what it has promised or accepted. No transfer starts in this state, because it
-   * would restore the vote too early.
-   */
-  get hasLostMemory(): boolean {
-    return this.#voteRecovery.hasLostMemory;
   }
 
   #loseVote(): void {

@@ -42,23 +42,16 @@ export interface VoterState {
 
 export class VoterStateQuery {
   readonly #context: Pick<NodeContext, "self" | "transport" | "isFenced">;
-  readonly #consensus: Pick<Replica, "partition" | "configuration">;
+  readonly #consensus: Pick<Replica, "partition" | "configuration" | "hasForgotten">;
   /** A ballot that cannot be promised. It includes the boot id, so that replies from before a restart are ignored. */
   readonly #queryBallot: Ballot;
   readonly #replies = new Map<NodeId, VoterState>();
   readonly #forgetful = new Set<NodeId>();
-  readonly #hasForgotten: boolean;
 
-  /**
-   * `forgotten` is true if this replica's promise or log end is unknown. It is false if only the last journal record is
-   * damaged, in which case the replica's state may still be complete (R39).
-   */
   constructor(
     context: Pick<NodeContext, "self" | "boot" | "transport" | "isFenced">,
-    consensus: Pick<Replica, "partition" | "configuration">,
-    { forgotten } = { forgotten: true },
+    consensus: Pick<Replica, "partition" | "configuration" | "hasForgotten">,
   ) {
-    this.#hasForgotten = forgotten;
     this.#context = context;
     this.#consensus = consensus;
     this.#queryBallot = { round: 0, nodeId: context.self, boot: context.boot };
@@ -101,7 +94,7 @@ export class VoterStateQuery {
     // During a move, wait if any voter has lost its state. There are two voter sets then, and the affected voters could
     // be a majority of either.
     const isMoving = this.#consensus.configuration.voters.length > 1;
-    const mustWait = isMoving && (this.#hasForgotten || this.#forgetful.size > 0);
+    const mustWait = isMoving && (this.#consensus.hasForgotten || this.#forgetful.size > 0);
     const memory = mustWait ? undefined : this.#greatestOf(this.#others);
     if (memory === undefined) this.ask();
     return memory;
@@ -121,7 +114,7 @@ export class VoterStateQuery {
   #greatestOf(others: readonly NodeId[]): VoterState | undefined {
     let promised = BALLOT_NONE;
     let accepted: Applied = { index: 0, ballot: BALLOT_NONE };
-    let forgetful = this.#hasForgotten ? 1 : 0;
+    let forgetful = this.#consensus.hasForgotten ? 1 : 0;
     const isLearner = !isVoter(this.#consensus.configuration, this.#context.self);
     for (const nodeId of others) {
       const reply = this.#replies.get(nodeId);

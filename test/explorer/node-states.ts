@@ -183,12 +183,8 @@ export class NodeStates {
       configuration,
       random: new SeededRandom(1),
       settings: SETTINGS,
-      restored: {
-        promised: disk.promised,
-        commitIndex: 0,
-        tail,
-        canVote: boot === 1 || this.#loss !== "olderCopy",
-      },
+      standing: { kind: boot === 1 || this.#loss !== "olderCopy" ? "voting" : "noData", mustFollow: false },
+      restored: { promised: disk.promised, commitIndex: 0, tail },
     });
   }
 }

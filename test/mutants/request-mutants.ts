@@ -182,8 +182,8 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     "the system group never regains its vote after a damaged last record",
     patch(
       "replication/consensus/replica.ts",
-      "this.#acceptor.requiredEnd = end;",
-      `if (this.partition !== ${SYSTEM_PARTITION}) this.#acceptor.requiredEnd = end;`,
+      `this.#note("replied", end);`,
+      `if (this.partition !== ${SYSTEM_PARTITION} || this.hasForgotten) this.#note("replied", end);`,
     ),
   ),
   mutant(

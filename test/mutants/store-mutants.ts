@@ -44,7 +44,7 @@ export const STORE_MUTANTS: readonly Mutant[] = [
     patch(
       "replication/partition/voter-state-query.ts",
       "if (reply === undefined) {",
-      "if (reply === undefined) { if (!this.#hasForgotten) continue;",
+      "if (reply === undefined) { if (!this.#consensus.hasForgotten) continue;",
     ),
   ),
   mutant(
@@ -61,8 +61,13 @@ export const STORE_MUTANTS: readonly Mutant[] = [
     "a replica that has recovered asks its own voters to take over",
     patch(
       "replication/partition/vote-recovery.ts",
-      "this.#endIfRecovered();\n    this.#inquiry?.heard",
-      "this.#inquiry?.heard",
+      "if (this.#isAsking) this.#query.heard",
+      "if (this.#isAsking || this.#hasAsked) this.#query.heard",
+    ),
+    patch(
+      "replication/partition/vote-recovery.ts",
+      "  maintain(): boolean {",
+      "  #hasAsked = false;\n  maintain(): boolean {\n    this.#hasAsked = this.#isAsking;",
     ),
   ),
   mutant(

@@ -199,8 +199,7 @@ function isInAgreement({ replicas }: PartitionReplicas<SimulatedProcess>): boole
   const commitIndex = replicas[0]?.replica.consensus.commitIndex;
   return replicas.every(
     ({ replica: { consensus, visibleIndex } }) =>
-      consensus.canVote &&
-      !consensus.isRecoveringTail &&
+      consensus.standing.kind === "voting" &&
       consensus.commitIndex === commitIndex &&
       visibleIndex === commitIndex,
   );

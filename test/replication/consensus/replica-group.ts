@@ -222,7 +222,8 @@ export class ReplicaGroup {
       configuration,
       random: this.#random,
       settings: this.#settings,
-      restored: { promised: disk.promised, commitIndex: 0, tail, canVote: true },
+      standing: { kind: "voting", mustFollow: false },
+      restored: { promised: disk.promised, commitIndex: 0, tail },
     });
     this.#members.set(nodeId, new Member(replica, disk, boot));
   }

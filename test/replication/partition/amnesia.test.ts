@@ -147,6 +147,7 @@ class Forgetful {
       { self: "a", boot, transport, isFenced: (nodeId) => fenced.includes(nodeId) },
       {
         partition: 0,
+        hasForgotten: true,
         get configuration() {
           return configuration();
         },

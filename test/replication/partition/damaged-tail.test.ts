@@ -72,7 +72,7 @@ describe("a replica that lost a committed write because its last journal record 
     n1.crash({ powerCut: false });
     cluster.network.healAll();
     await pass(2_000);
-    expect(consensus).toMatchObject({ canVote: true, isRecoveringTail: true });
+    expect(consensus.standing.kind).toBe("short");
     await expect(read(n2)).rejects.toMatchObject({ code: "ServiceUnavailable" });
     await start(n1);
     expect(await read(n2)).toBe(ACKNOWLEDGED);
@@ -87,7 +87,7 @@ describe("a replica that lost a committed write because its last journal record 
     const replica = n3.driver.replicaOf(0)!;
     const { consensus } = replica;
     await put(n1, LATER);
-    await world.run(world.nowMs + 5_000, () => !consensus.isRecoveringTail);
+    await world.run(world.nowMs + 5_000, () => consensus.standing.kind === "voting");
     const handOvers = network.delivered["takeOver"];
     replica.receive("n1", { kind: "takeOver", ...consensus.header, ballot: consensus.promised });
     await pass(300);

@@ -33,7 +33,8 @@ export class Leader {
     boot: 1,
     configuration: { epoch: 1, voters: [["a"]], learners: [] },
     random: new SeededRandom(1),
-    restored: { promised: BALLOT_NONE, commitIndex: 0, tail: new LogTail(), canVote: true },
+    standing: { kind: "voting", mustFollow: false },
+    restored: { promised: BALLOT_NONE, commitIndex: 0, tail: new LogTail() },
   });
   readonly operations = new OperationTable({ windowMs: 10_000, windowMsMin: 1_000 });
   readonly machine = new RegisterMachine();

@@ -17,7 +17,8 @@ function replica(voters: readonly string[], restored: { commitIndex: number; pro
     boot: 1,
     configuration: { epoch: 1, voters: [voters], learners: [] },
     random: new SeededRandom(1),
-    restored: { ...restored, tail, canVote: true },
+    standing: { kind: "voting", mustFollow: false },
+    restored: { ...restored, tail },
   });
 }
 

@@ -9,6 +9,7 @@ import { CLUSTER_VERSIONS } from "../../../core/version.js";
 import { CACHED_KEYS } from "../../../database/records/cached-keys.js";
 import { ReplicationDriver } from "../../../replication/replication-driver.js";
 import { SystemMachine } from "../../../replication/system-group/system-machine.js";
+import { isRecoveringTail } from "../../../replication/consensus/standing.js";
 import type { PeerStoreTracker } from "../../../cluster/peer-store-tracker.js";
 import { CachedStore } from "../../../storage/cache/cached-store.js";
 import { isDistrusted } from "../../../storage/directory/store-state.js";
@@ -131,7 +132,7 @@ export class ReplicaNode extends SimulatedProcess {
       const fail = (error: unknown) => this.failed(clock, error);
       if (kind === "distrusted" && replicas.every(({ canVote }) => canVote))
         this.identity.noteStore("allRebuilt").catch(fail);
-      if (kind === "damaged" && !replicas.some(({ isRecoveringTail }) => isRecoveringTail))
+      if (kind === "damaged" && !replicas.some(({ standing }) => isRecoveringTail(standing)))
         store
           .write([], { sync: "always" })
           .then(() =>

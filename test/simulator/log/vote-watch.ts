@@ -6,6 +6,7 @@ import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../../c
 import type { LogIndex, NodeId, PartitionId } from "../../../core/ids.js";
 import { quorumReached } from "../../../replication/consensus/quorum.js";
 import { decodeBallot, PROMISE_KEY } from "../../../replication/log/records.js";
+import { isRecoveringTail } from "../../../replication/consensus/standing.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import type { SimulatedProcess } from "../process.js";
 import { Watch } from "../watch.js";
@@ -50,7 +51,7 @@ export class VoteWatch extends Watch {
           );
       }
       // A voter with a damaged last record is exempt: it only votes for candidates that have the missing entries (R39).
-      if (consensus.lastIndex < votes.heldTo && !consensus.isRecoveringTail)
+      if (consensus.lastIndex < votes.heldTo && !isRecoveringTail(consensus.standing))
         this.#fail("R16", `${node.name} votes in partition ${partition} without entry ${votes.heldTo}`);
     }
   }
