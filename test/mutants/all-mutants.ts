@@ -9,6 +9,7 @@ import { CATALOG_MUTANTS } from "./catalog-mutants.js";
 import { GLOBAL_MUTANTS } from "./global-mutants.js";
 import knownSeeds from "./known-seeds.json" with { type: "json" };
 import { LOG_MUTANTS } from "./log-mutants.js";
+import { LOSS_MUTANTS } from "./loss-mutants.js";
 import knownTests from "./known-tests.json" with { type: "json" };
 import type { Mutant } from "./mutant.js";
 import { REQUEST_MUTANTS } from "./request-mutants.js";
@@ -28,6 +29,7 @@ export const ALL_MUTANTS: readonly Mutant[] = [
   ...REQUEST_MUTANTS,
   ...BARRIER_MUTANTS,
   ...STORE_MUTANTS,
+  ...LOSS_MUTANTS,
   ...TRANSFER_MUTANTS,
   ...CACHE_MUTANTS,
   ...TOPOLOGY_MUTANTS,
