@@ -10,6 +10,7 @@ import type { LogIndex, NodeId } from "../../core/ids.js";
 import { nextBetween } from "../../core/random.js";
 import { reached } from "../../core/reached.js";
 import { votersOf } from "../../ring/configuration.js";
+import { FailedAssertion } from "./assertion.js";
 import type { BallotPromise } from "./ballot-promise.js";
 import { compareLogs, type Fetched, type LogEnd, type PreVoteReply, type Promised } from "./messages.js";
 import type { OutgoingMessages } from "./outgoing-messages.js";
@@ -245,6 +246,12 @@ export class Campaign {
   }
 
   #won(ballot: Ballot): Ballot {
+    if (this.#promise.isChanged)
+      throw new FailedAssertion(
+        "R1",
+        "a candidate wins before its promise is written",
+        this.#parts.partition,
+      );
     this.#stage = NONE;
     return ballot;
   }

@@ -81,6 +81,8 @@ export class Proposer {
 
   /** Records that our own log is durable up to `index` under this ballot. */
   persisted(index: LogIndex): void {
+    if (index > this.#log.lastIndex)
+      throw new FailedAssertion("R4", `the leader has dropped its entry ${index}`, this.#parts.partition);
     this.#selfMatch = Math.max(this.#selfMatch, index);
   }
 

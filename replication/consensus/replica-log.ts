@@ -137,6 +137,8 @@ export class ReplicaLog {
 
   /** Records that our log matches the leader's log up to `index`, for the leader that holds `ballot`. */
   verified(ballot: Ballot, index: LogIndex): void {
+    if (index > this.lastIndex)
+      throw new FailedAssertion("R4", `entry ${index} is acknowledged but missing`, this.#partition);
     if (!this.isVerifiedBy(ballot)) {
       this.#verifiedBallot = ballot;
       this.#verifiedIndex = 0;
@@ -217,6 +219,12 @@ export class ReplicaLog {
       throw new FailedAssertion(
         "R18",
         `transfer at index ${index} is older than commit index ${this.#commitIndex}`,
+        this.#partition,
+      );
+    if (this.isChanged || this.hasCommitted)
+      throw new FailedAssertion(
+        "R18",
+        "entries from before a transfer wait to be written or applied",
         this.#partition,
       );
     this.tail.reset(index, ballot);

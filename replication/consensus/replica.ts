@@ -305,6 +305,8 @@ export class Replica {
 
   /** Records that all writes up to this mark are on stable storage. */
   persisted(mark: number, nowMs: number): void {
+    if (mark > this.#mark)
+      throw new FailedAssertion("R14", `write ${mark} is durable before it began`, this.partition);
     this.#nowMs = nowMs;
     const proposer = this.#proposer;
     while (this.#writesInFlight.length > 0 && this.#writesInFlight[0]!.mark <= mark) {
@@ -432,6 +434,7 @@ export class Replica {
   /** Returns all effects accumulated since the last call. */
   takeOutput(): Output {
     const proposer = this.#proposer;
+    if (proposer !== undefined) this.#assertMayLead(proposer);
     proposer?.sendToFollowers(this.#nowMs);
     if (this.standing.requiredEnd !== undefined && !endsTooEarly(this.standing, this.#log))
       this.#note("reachedEnd");
@@ -444,6 +447,9 @@ export class Replica {
       this.#campaign.wrote(write.mark);
     }
     const { send, sendAfterWrite, diskRequests } = this.#outgoing.take();
+    // Promises and acknowledgments are the messages that wait for a write.
+    if (!this.canVote && (sendAfterWrite.length > 0 || this.#log.hasCommitted))
+      throw new FailedAssertion("R16", "a replica without a vote votes or commits", this.partition);
     const output: Output = {
       write,
       send,
@@ -476,6 +482,13 @@ export class Replica {
 
   #note(...event: StandingEvent): void {
     this.#parts.standing = nextStanding(this.standing, ...event);
+  }
+
+  #assertMayLead({ ballot }: Proposer): void {
+    if (!mayCampaign(this.standing))
+      throw new FailedAssertion("R16", `a replica leads while it is ${this.standing.kind}`, this.partition);
+    if (this.isCampaigning || !sameBallot(ballot, this.#promise.ballot))
+      throw new FailedAssertion("R1", "a leader has gone on to another ballot", this.partition);
   }
 
   #assertMayAppend(): void {
@@ -537,7 +550,10 @@ export class Replica {
   }
 
   #advanceCommit(proposer: Proposer): void {
+    const before = this.commitIndex;
     proposer.advanceCommit();
+    if (this.commitIndex > before && !sameBallot(this.commitBallot, proposer.ballot))
+      throw new FailedAssertion("R3", `entry ${this.commitIndex} is committed before OPEN`, this.partition);
     if (proposer.hasOpenedEpoch) this.#openedEpoch = this.configuration.epoch;
   }
 

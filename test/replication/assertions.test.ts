@@ -17,6 +17,11 @@ import { ReplicaGroup } from "./consensus/replica-group.js";
 
 const PUT = encodeCommand({ kind: "put", key: "x", value: 1 });
 const OPEN = encodeOpenEntry(BALLOT_NONE);
+const SHORT = {
+  kind: "short",
+  mustFollow: false,
+  requiredEnd: { lastBallot: BALLOT_NONE, lastIndex: 9 },
+} as const;
 const ballot = (round: number): Ballot => ({ round, nodeId: "a", boot: 1 });
 
 afterEach(() => vi.restoreAllMocks());
@@ -27,6 +32,8 @@ describe("a replica's log with two entries, the first of them committed", () => 
     ["an older ballot", (log) => log.append(ballot(1), OPEN), "R4"],
     ["truncating a committed entry", (log) => log.truncate(1), "R4"],
     ["a commit beyond its end", (log) => log.commitTo(3), "R4"],
+    ["an acknowledgment beyond its end", (log) => log.verified(ballot(2), 3), "R4"],
+    ["a transfer that overtakes pending writes", (log) => log.reset(5, ballot(2)), "R18"],
     ["a transfer that lowers the commit index", (log) => log.reset(0, BALLOT_NONE), "R18"],
   ])("fails an assertion and keeps its entries when a bug causes %s", (_name, bug, rule) => {
     const log = new ReplicaLog(0, new LogTail(), 0);
@@ -47,6 +54,42 @@ test("a replica whose log has a higher ballot than its stored promise raises the
   const disks = { a: { promised: ballot(1), log: [{ index: 1, ballot: ballot(5), bytes: OPEN }] } };
   const group = new ReplicaGroup({ epoch: 1, voters: [["a"]], learners: [] }, { disks });
   expect(group.member("a").replica.promised).toEqual(ballot(5));
+});
+
+test.each<[string, (group: ReplicaGroup) => unknown, string]>([
+  ["a write is durable before it began", (group) => group.replica("a").persisted(99, 0), "R14"],
+  [
+    "a transfer ends in a replica that kept its vote",
+    (group) => group.replica("b").installed(9, ballot(9)),
+    "R16",
+  ],
+  [
+    "a leader promises another ballot",
+    (group) => group.at("a", (replica) => replica.promiseAtLeast(ballot(9))),
+    "R1",
+  ],
+  [
+    "a follower acknowledges an entry after it has lost its vote",
+    (group) => {
+      vi.spyOn(group.replica("b"), "canVote", "get").mockReturnValue(false);
+      group.propose("a", "x");
+      group.settle();
+    },
+    "R16",
+  ],
+  [
+    "a leader commits up to an entry of an older ballot",
+    (group) => {
+      vi.spyOn(group.replica("a"), "commitBallot", "get").mockReturnValue(BALLOT_NONE);
+      group.propose("a", "x");
+      group.settle();
+    },
+    "R3",
+  ],
+])("a replica fails an assertion if %s", (_name, bug, rule) => {
+  const group = new ReplicaGroup({ epoch: 1, voters: [["a", "b", "c"]], learners: [] });
+  group.elect("a");
+  expect(() => bug(group)).toThrow(`rule ${rule} is broken`);
 });
 
 describe("the runtime assertions of replication", () => {
@@ -87,6 +130,7 @@ describe("the runtime assertions of replication", () => {
       (one) => vi.spyOn(one, "isComplete", "get").mockReturnValue(false),
       "R16",
     ],
+    ["leads with a short log", (one) => vi.spyOn(one, "standing", "get").mockReturnValue(SHORT), "R16"],
     [
       "evaluates a write and does not log it",
       (one) => vi.spyOn(one, "propose").mockReturnValue(undefined),
