@@ -21,7 +21,11 @@ export const CLUSTER_VERSION_0_2 = 2;
 export const CLUSTER_VERSION_0_3 = 3;
 
 /** The cluster versions that this build can run at. CONTRIBUTING.md explains when and how to change them. */
-export const CLUSTER_VERSIONS: VersionRange = { min: 1, max: 3 };
+export const CLUSTER_VERSIONS: VersionRange = { min: 2, max: 3 };
+
+/** Tells the operator how to raise a cluster to `CLUSTER_VERSIONS.min`. */
+export const FINISH_EARLIER_UPGRADE =
+  'run Covey 0.2.x on all nodes, finish that upgrade with "covey upgrade finish", and then start this release again';
 
 export interface Build {
   readonly release: string;

@@ -2,7 +2,7 @@
  * The errors of a data directory or store. Match on `code`, never on the message. These errors are not meant for
  * clients. They stop the process or prevent it from starting.
  */
-import { describeRange, type Build, type StoredVersion } from "../core/version.js";
+import { describeRange, FINISH_EARLIER_UPGRADE, type Build, type StoredVersion } from "../core/version.js";
 
 export type StorageErrorCode =
   /** Another process has the directory open. */
@@ -97,7 +97,7 @@ export class UnsupportedVersionError extends StorageError {
     const problem =
       minimum > supported.max
         ? `needs cluster version ${minimum}, but Covey ${build.release} supports only ${describeRange(supported)}: start ${release === undefined ? "the release that the other nodes run" : `Covey ${release} or newer`}`
-        : `is at cluster version ${current}, but Covey ${build.release} supports only ${describeRange(supported)}: go back to the release that ran it, and run "covey upgrade finish" before you upgrade again`;
+        : `is at cluster version ${current}, but Covey ${build.release} supports only ${describeRange(supported)}: ${FINISH_EARLIER_UPGRADE}`;
     super("UnsupportedVersion", `${directory} ${problem}`);
   }
 }

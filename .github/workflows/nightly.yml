@@ -56,7 +56,7 @@ jobs:
       NAME: ${{ matrix.name }}
     steps:
       - uses: actions/checkout@v6
-        # `growth` and `upgrade` build release 0.1.0 from the history.
+        # `growth` and `upgrade` build release 0.2.0 from the history.
         with: { persist-credentials: false, fetch-depth: 0 }
       - uses: ./.github/actions/setup
       - run: sudo env "PATH=$PATH" .ci/install
@@ -80,7 +80,7 @@ jobs:
       TEST_SKIPS: fail
     steps:
       - uses: actions/checkout@v6
-        # The chart and the image of release 0.1.0 come from the history.
+        # The chart and the image of release 0.2.0 come from the history.
         with: { persist-credentials: false, fetch-depth: 0 }
       - uses: ./.github/actions/setup
       - run: sudo env "PATH=$PATH" .ci/install
@@ -88,7 +88,7 @@ jobs:
           export KUBECONFIG=$RUNNER_TEMP/kubeconfig
           kind create cluster --config test/long/kubernetes/kind.yaml
           docker build -f deploy/Dockerfile -t "$TEST_IMAGE" .
-          git archive 876ecb98 | docker build -f deploy/Dockerfile -t "$TEST_OLD_IMAGE" -
+          git archive 79399631 | docker build -f deploy/Dockerfile -t "$TEST_OLD_IMAGE" -
           kind load docker-image "$TEST_IMAGE" "$TEST_OLD_IMAGE"
           npm run test:long kubernetes
 

@@ -159,7 +159,7 @@ export const LONG_TESTS: Readonly<Record<string, LongTest>> = {
   },
   growth: {
     summary:
-      "upgrades a cluster of release 0.1.0 with 1 GB, splits it twice and adds nodes, with kills (git)",
+      "upgrades a cluster of release 0.2.0 with 1 GB, splits it twice and adds nodes, with kills (git)",
     searches: true,
     tasks: (_, size) => {
       const megabytes = process.env["TEST_MEGABYTES"] ?? (size === "full" ? "1000" : "100");
@@ -173,7 +173,7 @@ export const LONG_TESTS: Readonly<Record<string, LongTest>> = {
   },
   upgrade: {
     summary:
-      "upgrades from release 0.1.0, and to a build with new formats, under load and with a rollback (git)",
+      "upgrades from release 0.2.0, and to a build with new formats, under load and with a rollback (git)",
     tasks: files("long/upgrade.test.ts", "end-to-end/upgrade/**"),
   },
   cores: {

@@ -89,7 +89,7 @@ const TABLE = {
   }),
   upgrade: aimed("an upgrade is finished while nodes crash, go back to the old build and join", upgrade),
   formats: aimed(
-    "rows become compact after an upgrade, under indexes, transactions and key rotations",
+    "rows become compact, and commands shorter after an upgrade, under indexes, transactions and key rotations",
     upgrade,
     transactions,
     indexes,

@@ -1,55 +1,74 @@
-/** This build starts on the data directory of every release, and restores its backup (test/releases). */
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
+/**
+ * This build restores the backups of every release (test/releases). It starts on that release's data directory too, unless
+ * another release must upgrade the directory first.
+ */
 import { DynamoDB } from "@aws-sdk/client-dynamodb";
 import { DynamoDBStreams } from "@aws-sdk/client-dynamodb-streams";
 import { IAM } from "@aws-sdk/client-iam";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { covey, recordedNode } from "../../releases/recorded-node.js";
 import {
+  hasRecording,
+  packFiles,
   PAINTS,
   plain,
   readRecording,
   recordedReleases,
   TABLE,
-  unpackFiles,
   USER,
+  type Recordings,
 } from "../../releases/recording.js";
 import { TemporaryDirectory } from "../../support/guard.js";
-import { LocalNodes, MAIN } from "../../support/local-nodes.js";
+import type { LocalNodes } from "../../support/local-nodes.js";
 import { listOf } from "../../support/vectors.js";
-import { Program } from "../support/program.js";
+
+async function prepareNode(files: Recordings["files"]) {
+  const scratch = new TemporaryDirectory("covey-release-");
+  const { nodes, store } = await recordedNode(files, scratch.path);
+  onTestFinished(async ({ task }) => {
+    if (task.result?.state === "fail") console.error(nodes.logTails());
+    await nodes.remove();
+    await scratch.remove();
+  });
+  return { nodes, store };
+}
+
+async function startNode(files: Recordings["files"]): Promise<LocalNodes> {
+  const { nodes } = await prepareNode(files);
+  await nodes.restart(0);
+  return nodes;
+}
+
+describe("the current build refuses a data directory at cluster version 1, says what to do, and changes nothing,", () => {
+  const files = readRecording("0.1.0", "files");
+  const identity = JSON.parse(Buffer.from(files.dataDirectory["covey.json"]!, "base64").toString()) as object;
+  // Release 0.2.0 changes the version only in "covey upgrade finish". This is what it stores first (S29).
+  const interrupted = JSON.stringify({ ...identity, version: { current: 1, minimum: 2, release: "0.2.0" } });
+
+  it.each([
+    ["as release 0.1.0 left it", {}],
+    [
+      "if the upgrade to version 2 was interrupted",
+      { "covey.json": Buffer.from(interrupted).toString("base64") },
+    ],
+  ])("%s", async (_, changed) => {
+    const dataDirectory = { ...files.dataDirectory, ...changed };
+    const { nodes, store } = await prepareNode({ ...files, dataDirectory });
+    await expect(nodes.restart(0)).rejects.toThrow(
+      /is at cluster version 1, .* run Covey 0\.2\.x on all nodes, finish that upgrade with \\?"covey upgrade finish/,
+    );
+    expect(packFiles(nodes.dataDirectory(0))).toEqual(dataDirectory);
+    expect(packFiles(store)).toEqual(files.objectStore);
+  });
+});
 
 describe.each(recordedReleases())("the current build, given files written by release %s,", (release) => {
-  const files = readRecording(release, "files");
-
-  /** Starts a node with the recorded secret and object store, a minute after the recording, so that nothing has expired. */
-  async function startNode(dataDirectory: typeof files.dataDirectory): Promise<LocalNodes> {
-    const scratch = new TemporaryDirectory("covey-release-");
-    const [store, clock] = [join(scratch.path, "store"), join(scratch.path, "clock.cjs")];
-    unpackFiles(files.objectStore, store);
-    writeFileSync(
-      clock,
-      `const { now } = Date; Date.now = () => now() - ${Date.now() - files.killedAtMs - 60_000};`,
-    );
-    const environment = {
-      COVEY_PARTITIONS: "4",
-      COVEY_OBJECT_STORE: store,
-      NODE_OPTIONS: `--require=${clock}`,
-    };
-    const nodes = await LocalNodes.prepare({ count: 1, environment });
-    onTestFinished(async ({ task }) => {
-      if (task.result?.state === "fail") console.error(nodes.logTails());
-      await nodes.remove();
-      await scratch.remove();
-    });
-    writeFileSync(nodes.secretFile, files.secret);
-    unpackFiles(dataDirectory, nodes.dataDirectory(0));
-    await nodes.restart(0);
-    return nodes;
-  }
+  const recorded = readRecording(release, "files");
+  const files = { ...recorded, ...(hasRecording(release, "upgraded") && readRecording(release, "upgraded")) };
+  const onlyBackups = { ...recorded, dataDirectory: {} };
 
   it("starts on the old data directory and serves its items, indexes, stream, settings and user", async () => {
-    const config = (await startNode(files.dataDirectory)).sdkConfig(0);
+    const config = (await startNode(files)).sdkConfig(0);
     const [dynamo, streams, iam] = [new DynamoDB(config), new DynamoDBStreams(config), new IAM(config)];
     onTestFinished(() => [dynamo, streams, iam].forEach((client) => client.destroy()));
     const table = { TableName: TABLE };
@@ -88,9 +107,8 @@ describe.each(recordedReleases())("the current build, given files written by rel
   });
 
   it("splits the old partitions once the upgrade is finished, and keeps their items and index rows", async () => {
-    const nodes = await startNode(files.dataDirectory);
+    const nodes = await startNode(files);
     const hasSplit = files.paints !== undefined;
-    if (!hasSplit) expect(await covey(nodes, "split", 1)).toContain("covey upgrade finish");
     await covey(nodes, "upgrade finish");
     expect(await covey(nodes, "split")).toContain(`has ${hasSplit ? 16 : 8} partitions`);
 
@@ -109,7 +127,7 @@ describe.each(recordedReleases())("the current build, given files written by rel
     "has the compact items and vectors of a global table from the %s",
     async (source) => {
       const isRestored = source === "backups";
-      const nodes = await startNode(isRestored ? {} : files.dataDirectory);
+      const nodes = await startNode(isRestored ? onlyBackups : files);
       if (isRestored) await covey(nodes, "restore");
       const [dynamo, TableName] = [new DynamoDB(nodes.sdkConfig(0)), PAINTS];
       onTestFinished(() => dynamo.destroy());
@@ -127,7 +145,7 @@ describe.each(recordedReleases())("the current build, given files written by rel
   );
 
   it("restores the old backup into a new cluster", async () => {
-    const dynamo = new DynamoDB((await startNode({})).sdkConfig(0));
+    const dynamo = new DynamoDB((await startNode(onlyBackups)).sdkConfig(0));
     onTestFinished(() => dynamo.destroy());
     const TableName = "restored";
     await dynamo.restoreTableFromBackup({ BackupArn: files.backupArn, TargetTableName: TableName });
@@ -136,12 +154,16 @@ describe.each(recordedReleases())("the current build, given files written by rel
       .toBe("ACTIVE");
     expect(plain((await dynamo.scan({ TableName, ConsistentRead: true })).Items!)).toEqual(files.backedUp);
   });
-});
 
-function covey({ admin, secretFile }: LocalNodes, command: string, exitCode = 0): Promise<string> {
-  return Program.run(
-    MAIN,
-    [...command.split(" "), "--yes", "--admin", admin[0]!, "--cluster-secret-file", secretFile],
-    exitCode,
-  );
-}
+  it("restores the old cluster's tables and user from its catalog", async () => {
+    const nodes = await startNode(onlyBackups);
+    await covey(nodes, "restore");
+    const [dynamo, iam] = [new DynamoDB(nodes.sdkConfig(0)), new IAM(nodes.sdkConfig(0))];
+    onTestFinished(() => [dynamo, iam].forEach((client) => client.destroy()));
+    // The last writes before the kill may not have been archived.
+    expect(plain((await dynamo.scan({ TableName: TABLE, ConsistentRead: true })).Items!)).toEqual(
+      expect.arrayContaining(files.backedUp),
+    );
+    expect((await iam.listAccessKeys({ UserName: USER })).AccessKeyMetadata).toHaveLength(1);
+  });
+});

@@ -1,5 +1,5 @@
 /**
- * Goal: a cluster that release 0.1.0 made can grow. No acknowledged write is lost or doubled, the indexes and the stream are whole,
+ * Goal: a cluster that release 0.2.0 made can grow. No acknowledged write is lost or doubled, the indexes and the stream are whole,
  * and a point in the middle of a split is restored exactly.
  * Method: three nodes of that release get 4 partitions and 1 GB. Under load, with a sink and PITR, they are upgraded one by one,
  * split to 8 partitions without faults, split to 16 with kills, and joined by two nodes with kills. ../README.md lists the parameters.
@@ -34,7 +34,7 @@ const programs = Array<string>(5).fill(MAIN);
 let scratch: TemporaryDirectory;
 beforeAll(async () => {
   scratch = new TemporaryDirectory("covey-release-");
-  programs.fill(await buildRelease("0.1.0", scratch.path), 0, FOUNDERS.length);
+  programs.fill(await buildRelease("0.2.0", scratch.path), 0, FOUNDERS.length);
 });
 afterAll(() => scratch.remove());
 const cluster = useBackupCluster({
@@ -45,12 +45,11 @@ const cluster = useBackupCluster({
 });
 
 it(
-  "a cluster of release 0.1.0 is upgraded, split and grown under load",
+  "a cluster of release 0.2.0 is upgraded, split and grown under load",
   { timeout: 5 * STEP_MS },
   async () => {
     const { nodes, db } = cluster();
-    say(`release 0.1.0 gets ${GIGABYTES} GB`);
-    expect(await covey("split --yes", 1)).toContain("runs a release that cannot split");
+    say(`release 0.2.0 gets ${GIGABYTES} GB`);
     const ledger = new Ledger(db, GIGABYTES * 1e9);
     await ledger.fill();
     say("the first backup");
@@ -87,10 +86,9 @@ it(
       return result;
     };
 
-    await step("release 0.1.0", () => until("its sink delivers", () => receiver.requests.length > 0));
+    await step("release 0.2.0", () => until("its sink delivers", () => receiver.requests.length > 0));
     for (const i of FOUNDERS) await step(`node-${i + 1} is upgraded`, () => upgrade(i));
     await restartSink("SIGTERM");
-    expect(await covey("split --yes", 1)).toContain("covey upgrade finish");
     await covey("upgrade finish --yes");
     await step("4 partitions become 8", splitWithoutFaults);
     const second = await step("8 become 16, with kills", () => splitWithKills(() => restartSink("SIGKILL")));

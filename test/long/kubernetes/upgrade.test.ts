@@ -1,6 +1,6 @@
 /**
- * Goal: a release of 0.1.0 can be upgraded, rolled back, grown and split without losing an acknowledged write.
- * Method: installs the chart of 0.1.0 from the git history, with its image. Two pods write all the time.
+ * Goal: a release of 0.2.0 can be upgraded, rolled back, grown and split without losing an acknowledged write.
+ * Method: installs the chart of 0.2.0 from the git history, with its image. Two pods write all the time.
  */
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
@@ -11,7 +11,7 @@ import { LONG_STEP, machines, run, setting, until, useFolder, useNamespace, WAIT
 import { image, Release, SMALL } from "./release.js";
 import { Report } from "./report.js";
 
-it("a release of 0.1.0 is upgraded, grown and split while clients write", LONG_STEP, async () => {
+it("a release of 0.2.0 is upgraded, grown and split while clients write", LONG_STEP, async () => {
   const values = { image: image("TEST_OLD_IMAGE"), settings: { ...SMALL, cores: 1 } };
   const [database, shop] = [useNamespace("upgrade"), useNamespace("upgrade-shop")];
   await database.create("pod-security.kubernetes.io/enforce=restricted");
@@ -25,19 +25,19 @@ it("a release of 0.1.0 is upgraded, grown and split while clients write", LONG_S
     await release.expectPods(3);
     const images = (await release.pods()).map(({ spec }) => spec.containers[0]!.image);
     expect(images).toEqual(Array(3).fill(setting(variable)));
-    expect((await release.topology()).clusterVersion).toBe(1);
+    expect((await release.topology()).clusterVersion).toBe(CLUSTER_VERSIONS.min);
   };
   const upgrade = async (): Promise<void> => {
     await release.helm("upgrade", { image: image() });
     await expectImage("TEST_IMAGE");
-    await until("the new controller has recorded that the cluster has formed", async () => {
+    await until("the controller has recorded that the cluster has formed", async () => {
       const field = "jsonpath={.data.formed}";
       return (await database.kubectl("get", "configmap", "covey-bootstrap", "-o", field)) === "true";
     });
   };
 
-  await report.step("install 0.1.0", async () => {
-    await release.helm("install", values, { chart: await firstChart() });
+  await report.step("install 0.2.0", async () => {
+    await release.helm("install", values, { chart: await oldChart() });
     await expectImage("TEST_OLD_IMAGE");
     await release.covey("table", "create", TABLE, "--key", "id:S");
     await application.start((await machines())[0]!, await release.admit());
@@ -63,15 +63,15 @@ it("a release of 0.1.0 is upgraded, grown and split while clients write", LONG_S
   expect(report.disrupted, "steps in which requests failed, although none should").toEqual([]);
 });
 
-/** Returns a package with the chart of release 0.1.0. */
-async function firstChart(): Promise<string> {
+/** Returns a package with the chart of release 0.2.0. */
+async function oldChart(): Promise<string> {
   const file = join(useFolder(), "covey.tgz");
   await run("git", [
     "archive",
     "--prefix=covey/",
     "--output",
     file,
-    `${RELEASE_COMMITS["0.1.0"]}:deploy/chart`,
+    `${RELEASE_COMMITS["0.2.0"]}:deploy/chart`,
   ]);
   return file;
 }

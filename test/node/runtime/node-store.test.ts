@@ -117,7 +117,7 @@ async function start(
   });
   try {
     if (directory.cluster === undefined)
-      await directory.joinCluster({ clusterId: "c1", foundingCount: partitionCount, clusterVersion: 1 });
+      await directory.joinCluster({ clusterId: "c1", foundingCount: partitionCount, clusterVersion: 2 });
     const store = await nodeStore.open();
     const stop = async (): Promise<void> => {
       await store.close();

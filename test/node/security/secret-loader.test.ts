@@ -37,7 +37,7 @@ function open(config: Partial<SecretLoaderOptions["config"]> = {}): Promise<Secr
 }
 
 const joinCluster = () =>
-  directory.joinCluster({ clusterId: "cluster", foundingCount: 1, clusterVersion: 1 });
+  directory.joinCluster({ clusterId: "cluster", foundingCount: 1, clusterVersion: 2 });
 
 describe("a node's cluster secrets", () => {
   it("are generated for a new single-node cluster, and loaded again on the next start (K4)", async () => {

@@ -17,8 +17,6 @@ export interface LargeClusterOptions {
   readonly nodeCount: number;
   /** By default, as many as a real cluster would get. */
   readonly partitionCount?: number | undefined;
-  /** Set this to 1 to measure the protocol of release 0.1.0. */
-  readonly clusterVersion?: number | undefined;
 }
 
 /** What was sent during a measurement. `bytes` are by kind of message, and leave out heartbeats and the headers of HTTP/2 and IP. */
@@ -34,7 +32,7 @@ export class LargeCluster extends SimulatedCluster {
   #count: ((from: string, kind: string, bytes: number) => void) | undefined;
 
   /** Resolves when all nodes are ready and have a table. They start as members, because joining one by one would take too long. */
-  static async form({ nodeCount, clusterVersion, ...options }: LargeClusterOptions): Promise<LargeCluster> {
+  static async form({ nodeCount, ...options }: LargeClusterOptions): Promise<LargeCluster> {
     const partitionCount = options.partitionCount ?? partitionsFor(nodeCount);
     const world = new World(1, Infinity);
     const cluster = new LargeCluster(world, {
@@ -51,7 +49,6 @@ export class LargeCluster extends SimulatedCluster {
     });
     const topology = initialTopology({
       clusterId: "large",
-      clusterVersion,
       members,
       partitionCount,
       replicationFactor: 3,

@@ -4,7 +4,7 @@ import { wholeNumber } from "../seeds/seed-arguments.js";
 import { orUsage } from "../seeds/usage.js";
 import { bytesOf, LargeCluster, type LargeClusterOptions, type Traffic } from "./large-cluster.js";
 
-const USAGE = "npm run test:long scale -- [--nodes 10,100,500] [--partitions N] [--cluster-version 1]";
+const USAGE = "npm run test:long scale -- [--nodes 10,100,500] [--partitions N]";
 /** After these two periods, the links opened during startup have closed as idle. */
 const QUIET_MS = 40_000;
 const IDLE_MS = 30_000;
@@ -16,14 +16,12 @@ const OUTAGE_MS = 45_000;
 const runs = orUsage(USAGE, () => {
   const text = { type: "string" } as const;
   const { values } = parseArgs({
-    options: { nodes: { ...text, default: "10,100,500" }, partitions: text, "cluster-version": text },
+    options: { nodes: { ...text, default: "10,100,500" }, partitions: text },
   });
-  const optional = (name: keyof typeof values) =>
-    values[name] === undefined ? undefined : wholeNumber(`--${name}`, values[name], 1);
   return values.nodes.split(",").map((count) => ({
     nodeCount: wholeNumber("--nodes", count, 6),
-    partitionCount: optional("partitions"),
-    clusterVersion: optional("cluster-version"),
+    partitionCount:
+      values.partitions === undefined ? undefined : wholeNumber("--partitions", values.partitions, 1),
   }));
 });
 for (const options of runs) await run(options);

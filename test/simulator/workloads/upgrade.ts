@@ -4,18 +4,12 @@
  * faults end, the upgrade can be finished.
  */
 import { nextBetween, type Random } from "../../../core/random.js";
-import { CLUSTER_VERSION_0_2, CLUSTER_VERSIONS, type Build } from "../../../core/version.js";
+import { CLUSTER_VERSIONS, type Build } from "../../../core/version.js";
 import { memberOf, type Topology } from "../../../ring/topology.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import type { SimulatedNode } from "../node.js";
 import type { Run, Workload, WorkloadKind } from "../workload.js";
-import { bulkLoads } from "./bulk-loads.js";
-import { globalTables } from "./global/global-tables.js";
-import { splits } from "./splits.js";
-import { vectors } from "./vectors/vectors.js";
 
-/** With one of these workloads, the upgrade starts from the version of release 0.2 instead of the oldest. */
-const NEED_0_2 = [splits, globalTables, vectors, bulkLoads].map(({ name }) => name);
 const NODES_MAX = 6;
 
 export const upgrade: WorkloadKind = {
@@ -42,10 +36,9 @@ class Upgrade implements Workload {
 
   constructor(run: Run) {
     this.#run = run;
-    const { min } = CLUSTER_VERSIONS;
-    const old = run.plan.workloads.some((name) => NEED_0_2.includes(name)) ? CLUSTER_VERSION_0_2 : min;
+    const old = CLUSTER_VERSIONS.min;
     this.#next = old + 1;
-    this.#oldBuild = { release: "old", supported: { min, max: old } };
+    this.#oldBuild = { release: "old", supported: { min: old, max: old } };
     this.#newBuild = { release: "next", supported: { min: old, max: this.#next } };
     for (const one of [run.cluster, ...run.cluster.nodes]) one.build = this.#oldBuild;
   }
@@ -92,13 +85,7 @@ class Upgrade implements Workload {
   }
 
   async #finish(random: Random): Promise<void> {
-    const { cluster } = this.#run;
-    await cluster.anyNode(random)?.call(({ services, tables }) => {
-      const hasNames = tables.all().some(({ keyring }) => keyring?.dictionaryOf(keyring.ids.at(-1)!));
-      if (hasNames && cluster.newest.clusterVersion < CLUSTER_VERSION_0_2)
-        throw new InvariantViolation("S28", "a table has a dictionary before the upgrade is finished");
-      return services.admin.finishUpgrade(this.#next);
-    });
+    await this.#run.cluster.anyNode(random)?.call(({ services }) => services.admin.finishUpgrade(this.#next));
   }
 
   #restart(random: Random, node: SimulatedNode, build: Build): void {

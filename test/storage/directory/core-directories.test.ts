@@ -18,7 +18,7 @@ afterEach(() => rmSync(root, { recursive: true }));
 
 async function runNodeIn(name: string, { retires = false, clusterId = "c" } = {}): Promise<string> {
   const directory = await DataDirectory.open({ path: join(root, name), durability: "fsync", newId });
-  await directory.joinCluster({ clusterId, foundingCount: 1, clusterVersion: 1 });
+  await directory.joinCluster({ clusterId, foundingCount: 1, clusterVersion: 2 });
   if (retires) await directory.retire();
   await directory.close();
   return directory.path;

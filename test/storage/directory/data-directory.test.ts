@@ -61,7 +61,7 @@ describe("a data directory", () => {
 
   it("is emptied and gets a new node id after decommissioning, even if the next start is interrupted", async () => {
     const first = await open();
-    await first.joinCluster({ clusterId: "c", foundingCount: 8, clusterVersion: 1 });
+    await first.joinCluster({ clusterId: "c", foundingCount: 8, clusterVersion: 2 });
     await mkdir(first.storePath);
     await writeFile(join(first.storePath, "rows"), "old");
     await first.retire();
@@ -162,13 +162,13 @@ describe("a data directory", () => {
   it("remembers which cluster it belongs to, and refuses to join another one", async () => {
     const cluster = { clusterId: "c1", partitionCount: 128 };
     const directory = await open();
-    await directory.joinCluster({ clusterId: "c1", foundingCount: 128, clusterVersion: 1 });
-    await directory.joinCluster({ clusterId: "c1", foundingCount: 128, clusterVersion: 1 });
+    await directory.joinCluster({ clusterId: "c1", foundingCount: 128, clusterVersion: 2 });
+    await directory.joinCluster({ clusterId: "c1", foundingCount: 128, clusterVersion: 2 });
     await expect(
-      directory.joinCluster({ clusterId: "c2", foundingCount: 128, clusterVersion: 1 }),
+      directory.joinCluster({ clusterId: "c2", foundingCount: 128, clusterVersion: 2 }),
     ).rejects.toThrow("c1");
     await expect(
-      directory.joinCluster({ clusterId: "c1", foundingCount: 64, clusterVersion: 1 }),
+      directory.joinCluster({ clusterId: "c1", foundingCount: 64, clusterVersion: 2 }),
     ).rejects.toThrow("128");
     await directory.close();
     const again = await open();
