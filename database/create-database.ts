@@ -158,7 +158,7 @@ class Coordinator implements DatabaseWithJobs {
     } = dependencies;
     const isReachable = (nodeId: NodeId): boolean => nodeId === coordinator.nodeId || isLinked(nodeId);
     const account = dependencies.account ?? ((): Account => new Account([], this.#services.config));
-    const { group, changeRows, secrets, clusterId, clusterVersion } = dependencies.backup;
+    const { group, changeRows, secrets, clusterId } = dependencies.backup;
     const lastRecovery = (): Epoch => (dependencies.lastRecovery?.() ?? 0) + lossEpochsOf(group);
     const time = (this.time = new ReferenceTime({
       group,
@@ -180,7 +180,6 @@ class Coordinator implements DatabaseWithJobs {
       group,
       secrets,
       clusterId,
-      clusterVersion,
       tables,
       partitions,
       clock,
@@ -192,7 +191,6 @@ class Coordinator implements DatabaseWithJobs {
     this.jobs = new Jobs({
       ...dependencies,
       ...keys,
-      clusterVersion,
       regions,
       reauthorize: (request, fileArn) => reauthorize(request, fileArn, principalOf, this.#services),
       matchSettings: (table) => matchSettings(table, this.#services),
@@ -227,7 +225,6 @@ class Coordinator implements DatabaseWithJobs {
       transactions: this.#transactions,
       synchronousIndexes: new SynchronousIndexes(partitions, clock, indexes),
       vectors: dependencies.vectors,
-      clusterVersion,
       regions,
       execute: (...request) => this.execute(...request),
       meter,

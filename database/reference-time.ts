@@ -59,7 +59,7 @@ export class ReferenceTime {
     return this.#saved !== undefined;
   }
 
-  /** Whether the node that should save the record does not, for example because it runs release 0.1.0. */
+  /** Whether the node that should save the record does not. */
   get isOverdue(): boolean {
     return this.#options.clock.monotonicMs() - (this.#saved?.seenMs ?? -Infinity) > 2 * SAVE_MS;
   }

@@ -3,7 +3,6 @@
  * same topology agree on them.
  */
 import type { NodeId } from "../core/ids.js";
-import { CLUSTER_VERSION_0_2 } from "../core/version.js";
 import { takesPart, type Topology } from "./topology.js";
 
 /** Up to this many members are a full mesh: each is linked to every other. */
@@ -16,13 +15,13 @@ export interface Neighbors {
   readonly all: ReadonlySet<NodeId>;
 }
 
-/** Returns the node's neighbors, or undefined in a full mesh. Cluster version 1 always uses a full mesh (S28). */
+/** Returns the node's neighbors, or undefined in a full mesh. */
 export function neighborsOf(
-  { clusterVersion, members, partitions, voters }: Topology,
+  { members, partitions, voters }: Topology,
   self: NodeId,
   meshNodesMax = MESH_NODES_MAX,
 ): Neighbors | undefined {
-  if (clusterVersion < CLUSTER_VERSION_0_2 || members.length <= meshNodesMax) return undefined;
+  if (members.length <= meshNodesMax) return undefined;
   const sharing = partitions
     .filter((partition) => takesPart(partition, self))
     .flatMap(({ replicas, next = [] }) => [...replicas, ...next]);

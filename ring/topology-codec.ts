@@ -98,7 +98,6 @@ export function encodeTopology(topology: Topology): Uint8Array {
     votersEpoch,
     ...(topology.lineage === undefined ? {} : { lineage: topology.lineage }),
     fenced,
-    // Until the first split, the document is as release 0.1.0 wrote it (L20).
     ...(topology.sealTimes.length > 0 && { sealTimes: topology.sealTimes }),
     split: topology.split,
     // Each row is [epoch, phase, replicas, next, target, recoveredAt]. A missing `next` or `target` is [], and trailing

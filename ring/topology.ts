@@ -174,7 +174,7 @@ export function initialTopology(inputs: TopologyInputs): Topology {
     sealTimes: [],
     replicationFactor,
     members,
-    // Release 0.1.0 ignores the replication factor here, and all bootstrap nodes must get the same result.
+    // Release 0.1.0 ignored the replication factor here. A founder that loses its store builds that topology again.
     voters: chooseVoters(members, clusterVersion < CLUSTER_VERSION_0_2 ? 1 : replicationFactor),
     votersEpoch: 1,
     fenced: [],

@@ -14,7 +14,7 @@ import type { Entity } from "./entity.js";
 
 const ENTITY_PREFIX = "identity/";
 const GUARD_KEY = "identity-guard";
-/** An empty record, written to end the administrator's console links. Needs cluster version 2. */
+/** An empty record, written to end the administrator's console links. */
 const LINKS_KEY = "administrator-links";
 /** A change fails after this many consecutive conflicts with other nodes. */
 const ATTEMPTS_MAX = 32;

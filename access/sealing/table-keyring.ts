@@ -21,7 +21,7 @@ const NO_NAMES = new NameDictionary([]);
  */
 const IDS_END = "{".charCodeAt(0) * 2 ** 24;
 
-/** Returns a new key, which adds `names` to the dictionary. Release 0.1.0 cannot use a key with names. */
+/** Returns a new key, which adds `names` to the dictionary. */
 export function randomTableKey(randomBytes: RandomBytes, names: readonly string[] = []): Uint8Array {
   return Buffer.concat([
     randomBytes(KEY_BYTES),

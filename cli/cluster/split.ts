@@ -23,8 +23,6 @@ export async function split(options: SplitOptions, context: CommandContext): Pro
   const cluster = new FailoverClient([options.admin], Connection.of(options));
   await cluster.discoverMembers();
   const topology = await cluster.ask((node) => node.call("topology"));
-  if (topology.foundingCount === undefined)
-    throw new CommandError("this node runs a release that cannot split: upgrade the cluster first");
   if (options.cancel === true) return await cancel(cluster, topology, options, context);
   const running = topology.split && { epoch: topology.epoch, count: topology.split.count };
   if (running !== undefined) context.print(`a split into ${running.count} partitions is under way\n`);

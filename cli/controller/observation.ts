@@ -1,6 +1,5 @@
 /** Asks the nodes about the cluster's members, their load and their health. */
 import { AdminClient, AdminError } from "../admin/admin-client.js";
-import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import type { Connection } from "../connection.js";
 import { isAtRest } from "../cluster/member-change.js";
@@ -156,7 +155,7 @@ function clusterOf(
     replicasMin: Math.min(...topology.partitions.map(({ replicas }) => replicas.length)),
     isMoving: !isAtRest(topology),
     isSplitting: topology.split !== undefined,
-    needsSplit: topology.needsSplit === true && topology.clusterVersion >= CLUSTER_VERSION_0_2,
+    needsSplit: topology.needsSplit === true,
     withoutMajority: lostMajority.partitions.length + (lostMajority.systemGroup ? 1 : 0),
     disk: Math.max(...Array.from(readings.values(), ({ load }) => load.diskBytesUsed / load.diskBytes)),
   };

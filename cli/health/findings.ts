@@ -40,8 +40,7 @@ export interface HealthInput {
   readonly nodes: Nodes;
   readonly topology: Topology;
   readonly backups: BackupStatus;
-  /** Undefined if the cluster's version has no global tables. */
-  readonly regions: RegionStatus | undefined;
+  readonly regions: RegionStatus;
 }
 
 /** Returns the problems that each check found, or one "ok" finding for a check that passed. */
@@ -108,7 +107,7 @@ export function findingsOf({ nodes: cluster, topology, backups, regions }: Healt
       ...one,
     })),
   );
-  return regions ? [...findings, ...regionFindings(regions)] : findings;
+  return [...findings, ...regionFindings(regions)];
 }
 
 /** Returns the problems and then the warnings. For a large cluster, it shortens repeated ones. */

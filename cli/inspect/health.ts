@@ -1,5 +1,4 @@
 /** How `covey status` and `covey doctor` get and print the findings of `cli/health`. */
-import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 import type { AdminClient } from "../admin/admin-client.js";
 import { escapeControls } from "../format.js";
 import type { RegionStatus } from "../health/region-findings.js";
@@ -16,9 +15,7 @@ export async function readHealth(node: AdminClient) {
     node.call("topology"),
     node.call("backupStatus"),
   ]);
-  // Older cluster versions have no global tables, and their nodes may not serve /regions.
-  const regions = topology.clusterVersion < CLUSTER_VERSION_0_2 ? undefined : await regionsOf(node);
-  return { nodes, topology, backups, regions };
+  return { nodes, topology, backups, regions: await regionsOf(node) };
 }
 
 /** The links stay out of a bundle. */

@@ -4,7 +4,6 @@
  */
 import type { PartitionId } from "../../core/ids.js";
 import { PARTITIONS_MAX, parentOf } from "../../core/partition-map.js";
-import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 import type { Topology } from "../../ring/topology.js";
 import { refused, type Refused } from "./refusal.js";
 
@@ -52,10 +51,8 @@ export function canceled(topology: Topology): Topology {
 }
 
 function start(topology: Topology): Topology | Refused {
-  const { clusterVersion, partitionCount, partitions, members, epoch } = topology;
+  const { partitionCount, partitions, members, epoch } = topology;
   const count = countAfterSplit(topology);
-  if (clusterVersion < CLUSTER_VERSION_0_2)
-    return refused("unsupportedVersion", 'a split needs cluster version 2: run "covey upgrade finish" first');
   if (topology.split !== undefined) return refused("wrongState", "a split is already under way");
   if (count > PARTITIONS_MAX)
     return refused("limitReached", `a cluster has at most ${PARTITIONS_MAX} partitions`);

@@ -3,7 +3,7 @@
  * copy tells a starting node which partitions it holds, and keeps it from reverting to an epoch older than one it has
  * acted on (R30).
  *
- * Every member gets every write to the group. So from cluster version 2 on, the group has a snapshot and the patches since then,
+ * Every member gets every write to the group. So the group has a snapshot and the patches since then,
  * and a new snapshot is written only when the patches would be too many, or larger than it (S19).
  */
 import { decodeTopology, encodeTopology } from "../../ring/topology-codec.js";
@@ -16,11 +16,10 @@ import {
 } from "../../replication/system-group/system-group.js";
 import type { Store } from "../../storage/store.js";
 import { diffTopologies, patchTopology } from "../../ring/topology-patch.js";
-import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 
 /** Key of the snapshot in the system group. The record does not exist until the initial topology is changed. */
 export const TOPOLOGY_RECORD = "topology";
-/** Key of the number of patches. Every change at cluster version 2 writes it, so of two concurrent changes one fails (R29). */
+/** Key of the number of patches. Every change writes it, so of two concurrent changes one fails (R29). */
 export const PATCH_COUNT_RECORD = "topology-patches";
 /** Every node reads all patches at each change. */
 const PATCHES_MAX = 128;
@@ -59,7 +58,7 @@ export function topologyRecordsIn(group: Pick<SystemGroup, "get">): TopologyReco
   const changesFor = (next: Topology): SystemChange[] => {
     const value = encodeTopology(next);
     const whole = { key: TOPOLOGY_RECORD, expectedVersion: snapshot?.version ?? 0, value };
-    if (count === undefined) return next.clusterVersion < CLUSTER_VERSION_0_2 ? [whole] : [whole, counted(0)];
+    if (count === undefined) return [whole, counted(0)];
     const patch = diffTopologies(document!, value);
     const bytes = patches.reduce((sum, one) => sum + one.value.length, patch.length);
     if (bytes < value.length && patches.length < PATCHES_MAX)

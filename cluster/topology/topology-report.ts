@@ -3,13 +3,12 @@
  * A reported fact never becomes false later, except for `copied`, which is only for display.
  */
 import { z } from "zod";
-import { type NodeId, type PartitionId, SYSTEM_PARTITION } from "../../core/ids.js";
+import { type PartitionId, SYSTEM_PARTITION } from "../../core/ids.js";
 import { list } from "../../core/json-document.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import { isMoving } from "../../ring/configuration.js";
 import { epochSchema, nameSchema, partitionIdSchema } from "../../ring/topology-codec.js";
 import { TOPOLOGY_LIMITS, type Topology, openParentsOf, partitionsOf } from "../../ring/topology.js";
-import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 
 const { partitions: partitionsMax, replicationFactor } = TOPOLOGY_LIMITS;
 const count = z.int().min(0);
@@ -20,7 +19,7 @@ export const reportSchema = z.object({
   /** Epoch of the topology on the node's disk. */
   epoch: epochSchema,
   votersEpoch: epochSchema,
-  /** Each partition's epoch in that topology. Empty from cluster version 2 on, where `held` replaces it. */
+  /** Empty, except that release 0.2.0 sends all epochs here instead of `held` until it has a topology of cluster version 2. */
   partitions: list(epochSchema, 0, partitionsMax),
   /** The epochs of only the partitions that the node takes part in, keyed by partition (S19). */
   held: z.record(z.string().regex(/^\d{1,5}$/), epochSchema).optional(),
@@ -85,10 +84,14 @@ export function reportOf(
     });
     if (nodeIds.length > 0) matched.push({ partition, epoch, nodeIds });
   }
+  const held = partitionsOf(topology, replication.self).map(
+    (partition) => [partition, topology.partitions[partition]!.epoch] as const,
+  );
   return {
     epoch: topology.epoch,
     votersEpoch: topology.votersEpoch,
-    ...epochsOf(topology, replication.self),
+    partitions: [],
+    held: Object.fromEntries(held),
     matched,
     opened,
     copied,
@@ -98,15 +101,6 @@ export function reportOf(
       split: { id: topology.split.id, families, ...splitProgressOf(topology, replication) },
     }),
   };
-}
-
-function epochsOf(topology: Topology, self: NodeId): Pick<TopologyReport, "partitions" | "held"> {
-  const { clusterVersion, partitions } = topology;
-  if (clusterVersion < CLUSTER_VERSION_0_2) return { partitions: partitions.map(({ epoch }) => epoch) };
-  const held = partitionsOf(topology, self).map(
-    (partition) => [partition, partitions[partition]!.epoch] as const,
-  );
-  return { partitions: [], held: Object.fromEntries(held) };
 }
 
 function splitProgressOf(topology: Topology, replication: ReplicationDriver) {

@@ -37,7 +37,6 @@ import { BackupStores, type BackupStoresOptions } from "./store/backup-stores.js
 export interface BackupDependencies {
   readonly group: SystemGroup;
   readonly clusterId: string;
-  readonly clusterVersion: () => number;
   /** Undefined if the setting `objectStore` is not set. */
   readonly objects: ObjectStore | undefined;
   readonly backupBucket: string;
@@ -93,7 +92,7 @@ interface DatabaseParts extends Pick<
 }
 
 export function createBackupServices(dependencies: BackupDependencies, parts: DatabaseParts): BackupServices {
-  const { group, secrets, clusterVersion } = dependencies;
+  const { group, secrets } = dependencies;
   const { tables, time, account, lastRecovery } = parts;
   const stores = new BackupStores({ ...dependencies, clock: parts.clock, newUuid: parts.newUuid });
   const now = (): Now => {
@@ -107,7 +106,7 @@ export function createBackupServices(dependencies: BackupDependencies, parts: Da
     stores,
     tuning: { ...DEFAULT_TUNING, ...dependencies.tuning },
     changes: new PartitionChanges(parts.partitions.anyDepth, dependencies.changeRows, dependencies.pageBytes),
-    catalog: new CatalogWriter({ group, tables, account, secrets, clusterVersion }),
+    catalog: new CatalogWriter({ group, tables, account, secrets }),
     archives: new Archives(group, tables, lastRecovery, now),
   };
   const context = { ...parts, ...shared, group };

@@ -6,7 +6,6 @@ import { sealerOf, type ClusterSecrets, type WrappedKeys } from "../../access/se
 import { abridged, CoveyError, isAccessRefusal, validationError } from "../../core/errors.js";
 import { FormatError, parseDocument } from "../../core/json-document.js";
 import type { Credentials } from "../../core/signature.js";
-import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 import { RecordMap } from "../../replication/system-group/record-map.js";
 import type { SystemChange, SystemGroup } from "../../replication/system-group/system-group.js";
 import { commitPlan } from "../../replication/system-group/transact.js";
@@ -69,7 +68,6 @@ export interface LinksOptions {
   /** This cluster's region and id. */
   readonly region: string;
   readonly clusterId: string;
-  readonly clusterVersion: () => number;
 }
 
 interface CallOptions<Reply> {
@@ -100,11 +98,7 @@ export class Links implements WrappedKeys {
 
   /** Adds or replaces a link. `check` runs with a current catalog, and may throw. Rejects with CoveyError. */
   async put({ region, credentials, ...link }: Link, check: () => void): Promise<void> {
-    const { group, clusterVersion, ...own } = this.#options;
-    if (clusterVersion() < CLUSTER_VERSION_0_2)
-      throw validationError(
-        `links need cluster version ${CLUSTER_VERSION_0_2}: upgrade all nodes, and then run "covey upgrade finish"`,
-      );
+    const { group, ...own } = this.#options;
     if (region === own.region || link.clusterId === own.clusterId)
       throw validationError(
         `this cluster is ${own.region}: link it to another cluster with another region name`,

@@ -2,7 +2,6 @@
 import type { TableKeyring } from "../../access/sealing/table-keyring.js";
 import { BoundedMap } from "../../core/bounded-map.js";
 import { COMPACT_JSON_BYTES_MAX } from "../../core/items/compact-item.js";
-import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
 import type { ItemImage } from "../replica/apply-change.js";
 import { NameSample } from "../sealing/name-sample.js";
@@ -30,7 +29,6 @@ const KEYS_MAX = 64;
 const GROUP_BYTES_MAX = 16 * 1024 * 1024;
 
 export interface DictionaryBuilderOptions extends Pick<JobContext, "tables" | "partitions" | "logger"> {
-  readonly clusterVersion: () => number;
   readonly backup: { readonly group: Pick<SystemGroup, "bytes"> };
   /** The number of writes in a sample. Only tests change it. */
   readonly sampleWrites?: number | undefined;
@@ -60,7 +58,6 @@ export class DictionaryBuilder implements Job<TableTask> {
   /** Called for every item that this node is about to store. Most calls only count. */
   notice(table: TableDefinition, itemKey: Uint8Array, image: ItemImage): void {
     if (table.keyring === undefined || image.stored.length > COMPACT_JSON_BYTES_MAX) return;
-    if (this.#options.clusterVersion() < CLUSTER_VERSION_0_2) return;
     let writes = this.#writes.get(table.id);
     if (writes === undefined) this.#writes.set(table.id, (writes = { count: 0 }));
     if ((writes.count++ / this.#sampleWrites) % SAMPLE_INTERVAL === FIRST_SAMPLE)

@@ -179,7 +179,7 @@ export class KeyRotation implements WrappedKeys {
     const endMs = clock.monotonicMs() + durationMs;
     await partitions.catchUp();
     const { map } = partitions.current;
-    // A 0.1.0 node can return a cursor that is past the last partition.
+    // The cursor comes from the caller, and may be past the last partition.
     if (from !== undefined && !map.has(from.partition)) return { ...step, next: undefined };
     // After a split, the parent goes on from its cursor, and its child comes next and starts at the beginning.
     const page = async (now: Partitions, cursor: ResealCursor): Promise<ResealCursor | undefined> => {

@@ -57,7 +57,6 @@ export interface Services {
   readonly transactions: Pick<Transactions, "write" | "hasCommitted" | "items">;
   readonly synchronousIndexes: SynchronousIndexes;
   readonly vectors: VectorCache;
-  readonly clusterVersion: () => number;
   readonly backup: BackupServices;
   readonly regions: Regions;
   /** Runs another operation, with all its checks. */

@@ -97,7 +97,7 @@ const COMMITTED = 2;
 const KEPT = 0;
 const DELETED = 1;
 const PUT = 2;
-/** Added to DELETED or PUT. Release 0.1.0 never meets it, because global tables need cluster version 2. */
+/** Added to DELETED or PUT. */
 const HAS_VERSION = 4;
 
 export function recordKey(token: string): Uint8Array {

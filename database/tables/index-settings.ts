@@ -4,7 +4,7 @@ export type ProjectionType = "ALL" | "KEYS_ONLY" | "INCLUDE";
 
 export const INSIGHTS_MODES = ["ACCESSED_AND_THROTTLED_KEYS", "THROTTLED_KEYS"] as const;
 
-/** The last change to the Contributor Insights of a table or global index (H5). Release 0.1.0 keeps it, and ignores it. */
+/** The last change to the Contributor Insights of a table or global index (H5). */
 export interface Insights {
   readonly isEnabled: boolean;
   readonly mode: (typeof INSIGHTS_MODES)[number];

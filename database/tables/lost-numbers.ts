@@ -22,7 +22,7 @@ const TABLE_IDS_SKIPPED = 10_000;
 const REVISIONS_SKIPPED = 10_000;
 /** Half of a command's size limit, which leaves room for the topology. Most catalogs fit in one batch. */
 const BATCH_BYTES = PAYLOAD_BYTES_MAX / 2;
-/** Holds a lineage's id and the key of the next table. Release 0.1.0 ignores it and skips all numbers again, which is safe. */
+/** Holds a lineage's id and the key of the next table. */
 const PROGRESS_KEY = "lost-numbers";
 
 /**

@@ -1,6 +1,4 @@
 /** Validates the vector indexes of CreateTable and UpdateTable, and converts them to definitions. */
-import { validationError } from "../../core/errors.js";
-import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 import { DIMENSIONS_MAX } from "../records/vector-value.js";
 import { vectorIndexesOf, type DistanceFunction, type GlobalIndex } from "../tables/derived-data.js";
 import { usedAttributes, type TableProperties } from "../tables/table-definition.js";
@@ -68,14 +66,10 @@ export function checkVectorIndexCount(count: number): void {
     throw invalid(`VectorIndex count exceeds the per-table limit of ${VECTOR_INDEXES_MAX}`);
 }
 
-/** Throws ValidationException unless the vector indexes of a new or changed table fit that table and the cluster (V15). */
-export function checkVectorIndexes(table: TableProperties, clusterVersion: number): void {
+/** Throws ValidationException unless the vector indexes of a new or changed table fit that table. */
+export function checkVectorIndexes(table: TableProperties): void {
   const vectors = vectorIndexesOf(table).map(({ vector }) => vector);
   if (vectors.length === 0) return;
-  if (clusterVersion < CLUSTER_VERSION_0_2)
-    throw validationError(
-      `Vector indexes need cluster version ${CLUSTER_VERSION_0_2}: upgrade all nodes, and then run "covey upgrade finish"`,
-    );
   if (table.billingMode !== "PAY_PER_REQUEST")
     throw invalid("Vector indexes are only supported for PAY_PER_REQUEST tables");
   checkVectorIndexCount(vectors.length);

@@ -5,8 +5,7 @@ import type { Refused } from "../../cluster/changes/refusal.js";
 import { needsSplit } from "../../cluster/changes/split-plan.js";
 import type { ChangeOutcome } from "../../cluster/changes/topology-change.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
-import { CoveyError, validationError } from "../../core/errors.js";
-import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
+import { CoveyError } from "../../core/errors.js";
 import type { Verifications } from "../../database/backup/records/verifications.js";
 import type { ClusterRestore } from "../../database/cluster-restore/cluster-restore.js";
 import type { Regions } from "../../database/global/regions.js";
@@ -159,9 +158,6 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     rewrap: async () => ({ rewrapped: await secrets().rewrap() }),
     endLinks: async () => {
       if (services.identities === undefined) throw noSecret();
-      // A node that runs 0.1.0 would keep accepting the links.
-      if (topology().view().clusterVersion < CLUSTER_VERSION_0_2)
-        throw validationError('ending links needs cluster version 2: run "covey upgrade finish"');
       await services.identities.catalog.endLinks();
       return {};
     },

@@ -59,7 +59,7 @@ export function hotSpotsOf(
   );
   const insights = topOfEachList(
     merged(
-      replies.flatMap((one) => one.insights ?? []),
+      replies.flatMap((one) => one.insights),
       insightIdOf,
       Infinity,
     ),

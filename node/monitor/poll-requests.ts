@@ -21,8 +21,7 @@ const reading = z.object({
   latencies: z.array(count),
   /** Reads and writes in each row of the heat map. */
   accesses: z.array(count),
-  /** Release 0.1.0 omits it, and cannot be in a cluster where it changes. */
-  partitionsPerRow: count.optional(),
+  partitionsPerRow: count,
   memoryBytes: count,
   diskBytesUsed: count,
   details: api.nodeDetails,
@@ -42,8 +41,7 @@ const hot = z.object({
   ),
   partitions: z.array(traffic.extend({ partition: count })),
   keys: z.array(countedKey.extend({ partition: count })),
-  /** Release 0.1.0 omits it. */
-  insights: z.array(countedKey.extend({ isThrottled: z.boolean() })).optional(),
+  insights: z.array(countedKey.extend({ isThrottled: z.boolean() })),
   /** Release 0.2.0 omits it. */
   principals: z.array(z.object({ principal: z.string(), stepShare: count })).optional(),
 });

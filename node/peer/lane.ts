@@ -57,8 +57,7 @@ export class Lane implements StreamOwner {
   #failures = 0;
   #cancelRetry: (() => void) | undefined;
   #released = false;
-  /** The cluster version and the certificate in our last hello. */
-  #announcedVersion = 0;
+  /** The certificate in our last hello. */
   #announced: IssuedCertificate | undefined;
 
   constructor(kind: StreamKind, context: PeerContext, owner: LaneOwner) {
@@ -163,14 +162,13 @@ export class Lane implements StreamOwner {
     this.#stream?.wantBulk();
   }
 
-  /** Sends another hello, to announce a new cluster id, cluster version or certificate. */
+  /** Sends another hello, to announce a new cluster id or certificate. */
   greetAgain(): void {
     if (this.isOpen) this.#stream!.sendHello(this.#hello(this.#attempts));
   }
 
   heartbeat(): void {
-    const isUpgraded = this.#announcedVersion !== this.#context.identity().versions.min;
-    if (isUpgraded || this.#announced !== this.#context.certificates?.current) this.greetAgain();
+    if (this.#announced !== this.#context.certificates?.current) this.greetAgain();
     this.#stream?.heartbeat();
     this.#request?.heartbeat();
   }
@@ -255,7 +253,6 @@ export class Lane implements StreamOwner {
 
   #hello(attempt: number): Hello {
     const { nodeId, storeId, clusterId, versions } = this.#context.identity();
-    this.#announcedVersion = versions.min;
     this.#announced = this.#context.certificates?.current;
     const hello = {
       protocolVersion: PROTOCOL_VERSION,

@@ -12,7 +12,6 @@
 import type { NodeCertificates } from "../../access/tls/node-certificates.js";
 import type { Clock } from "../../core/clock.js";
 import { bootIdOf } from "../../core/ids.js";
-import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import { PeerIdentity } from "../tls/peer-tls.js";
@@ -326,7 +325,7 @@ export class PeerStream {
     if (hellos.length < 2) return;
     const owners = hellos.map(({ nodeId, startId }) => ({ nodeId, boot: bootIdOf(startId) }));
     this.#receivedOwners = owners.toReversed();
-    if (hellos.every((hello) => hello.clusterVersionMin >= CLUSTER_VERSION_0_2)) this.#sentOwners = owners;
+    this.#sentOwners = owners;
   }
 
   #isOver(): boolean {

@@ -168,7 +168,7 @@ export class PeerTransport implements Transport {
     this.#links.get(nodeId)?.retryNow();
   }
 
-  /** Makes one attempt to open the link, unless it is open or opening. The peer must have cluster version 2. */
+  /** Makes one attempt to open the link, unless it is open or opening. */
   connect(nodeId: NodeId): void {
     this.#links.get(nodeId)?.connect();
   }

@@ -15,7 +15,6 @@ import {
   SYSTEM_PARTITION,
 } from "../../core/ids.js";
 import { tokenOf } from "../../core/token.js";
-import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
 import { BARRIER, encodeCommand } from "../../database/commands/write-command.js";
 import { createDatabase, type DatabaseWithJobs } from "../../database/create-database.js";
@@ -384,7 +383,6 @@ export class ClusterServices {
 
   /** Returns the node that keeps the count of an operation's refused attempts, unless that is this node or cannot be asked. */
   refusalKeeperOf(id: OperationId): NodeId | undefined {
-    if (this.topology.topology.clusterVersion < CLUSTER_VERSION_0_2) return undefined;
     const keeper = this.#firstReplicaOf(this.replication.current.map.of(tokenOf(Buffer.from(id))));
     return keeper !== undefined && this.#options.transport.isLinked(keeper) ? keeper : undefined;
   }
@@ -395,7 +393,6 @@ export class ClusterServices {
       ...platform.openBackup(),
       group: this.systemGroup,
       clusterId: topology.clusterId,
-      clusterVersion: () => this.topology.topology.clusterVersion,
       changeRows: this.#changeRows,
       membersWithout: membersWithoutStore,
       backupBucket: config.backupBucket,

@@ -1,7 +1,7 @@
 /**
  * The row that says how often a partition has split, and whether it is splitting now. Begin, cancel and seal are writes of
  * this row. Replicas keep it in memory, because every request is checked against it (L9). A partition that has never
- * begun to split has no such row (L20).
+ * begun to split has no such row.
  *
  *     sweep, 1 if forced, begin, canceled, the position of each seal
  */

@@ -27,7 +27,6 @@ const WEST_DOWN: RouteOutput<"regions"> = {
 async function outputsOf(pages: Record<string, object>, output: "table" | "json") {
   const standIn = new AdminStandIn();
   onTestFinished(() => standIn.stop());
-  standIn.routes.set("/regions", () => ({ error: { code: "NotFound", message: "no such route" } }));
   for (const [path, body] of Object.entries(pages)) standIn.routes.set(path, () => body);
   await standIn.set("m1", { epoch: 1, members: [] });
   const options = { admin: standIn.address("m1"), output };
@@ -46,16 +45,14 @@ async function outputsOf(pages: Record<string, object>, output: "table" | "json"
 }
 
 it("a region that is down is one problem, in covey status as in covey doctor", async () => {
-  const pages = largeCluster({ details: { clusterVersions: { min: 1, max: 2, required: 2 } } });
-  const topology = { ...pages["/topology"], clusterVersion: 2 };
-  const outputs = await outputsOf({ ...pages, "/topology": topology, "/regions": WEST_DOWN }, "table");
+  const outputs = await outputsOf({ ...largeCluster({}), "/regions": WEST_DOWN }, "table");
   for (const text of [outputs.status, outputs.doctor])
     expect(text.match(/^(PROBLEM|WARNING).*/gm)).toEqual([
       "PROBLEM  regions      t0, t1, t2 and 2 more cannot be sent to west: cannot connect.",
     ]);
 });
 
-it("covey status has every problem and warning of covey doctor, also from nodes that know no regions", async () => {
+it("covey status has every problem and warning of covey doctor", async () => {
   const pages = {
     ...largeCluster({ down: ["m5", "m9-core3"], details: { openFilesMax: 1_024, clockStepMs: 600_000 } }),
     "/backups/status": backupStatus({ store: undefined }),

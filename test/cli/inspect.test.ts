@@ -64,7 +64,12 @@ function cluster(...changes: Partial<ClusterNode>[]) {
 }
 
 function findingsFor(nodes: HealthInput["nodes"], topology: HealthInput["topology"]) {
-  return findingsOf({ nodes, topology, backups: backupStatus(), regions: undefined });
+  return findingsOf({
+    nodes,
+    topology,
+    backups: backupStatus(),
+    regions: { region: "east", nowMs: 0, tables: [] },
+  });
 }
 
 describe("covey doctor", () => {

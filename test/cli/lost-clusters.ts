@@ -11,7 +11,6 @@ import { restoreCluster } from "../../cli/backup/restore-cluster.js";
 import type { RestoreOptions } from "../../cli/backup/restore-table.js";
 import { CommandError } from "../../cli/command-context.js";
 import { DEFAULT_ARN_SCOPE } from "../../core/ids.js";
-import { CLUSTER_VERSIONS } from "../../core/version.js";
 import { IamNode, SECRET } from "../access/iam/iam-node.js";
 import { startAdminServer } from "../node/admin/admin-fixture.js";
 import { MemoryObjectStore } from "../support/memory-objects.js";
@@ -22,20 +21,15 @@ export interface ClusterOptions {
   /** With null, the cluster has no secret. */
   readonly secret?: ClusterSecret | null;
   readonly accountId?: string;
-  readonly clusterVersion?: number;
 }
 
 export function startCluster(objects: MemoryObjectStore, clusterId: string, options: ClusterOptions = {}) {
-  const {
-    secret = SECRET,
-    accountId = DEFAULT_ARN_SCOPE.accountId,
-    clusterVersion = CLUSTER_VERSIONS.max,
-  } = options;
+  const { secret = SECRET, accountId = DEFAULT_ARN_SCOPE.accountId } = options;
   const secrets = secret === null ? undefined : new ClusterSecrets([secret]);
   const node = new SingleNode({
     partitionCount: 2,
     config: { accountId },
-    backup: { objects, clusterId, secrets, clusterVersion: () => clusterVersion },
+    backup: { objects, clusterId, secrets },
   });
   const access = new IamNode(node.group, { ...DEFAULT_ARN_SCOPE, accountId });
   if (secrets) access.secrets.replace(secrets.all);

@@ -345,34 +345,24 @@ it("a restore time must have a time zone or be relative, such as 10m ago", () =>
 });
 
 describe("the backup catalog, which lists a cluster's tables,", () => {
-  it.each([1, 2])(
-    "can be restored even if it exceeds the size limit of one stored object (cluster format version %d)",
-    async (clusterVersion) => {
-      const { old, lose } = twoClusters({ clusterVersion });
-      await old.create("orders");
-      // A tag stands in for the projections of many tables. It does not compress.
-      const tags = [{ Key: "large", Value: randomBytes(6 * 2 ** 20).toString("base64") }];
-      const { tables } = old.node;
-      for (let i = 0; i < 11; i++)
-        await tables.create({
-          ...old.table("orders"),
-          name: `large${i}`,
-          uuid: `${i}`,
-          tags,
-          recovery: undefined,
-          derived: undefined,
-        } as never);
-      await old.archived();
-      const fresh = await lose();
-      expect((await fresh.restore()).notes.at(-1)).toBe("done: 1 of 12 tables restored (11 had no backup)");
-    },
-  );
-
-  it("is not split into several objects while the cluster must stay compatible with release 0.1.0 (cluster version 1)", async () => {
-    const { old, lose, stored } = twoClusters({ clusterVersion: 1 });
+  it("can be restored even if it exceeds the size limit of one stored object", async () => {
+    const { old, lose } = twoClusters();
     await old.create("orders");
-    expect([...stored.keys()].filter((name) => name.includes("catalog-parts"))).toEqual([]);
-    expect((await (await lose()).restore()).notes.at(-1)).toBe("done: 1 of 1 table restored");
+    // A tag stands in for the projections of many tables. It does not compress.
+    const tags = [{ Key: "large", Value: randomBytes(6 * 2 ** 20).toString("base64") }];
+    const { tables } = old.node;
+    for (let i = 0; i < 11; i++)
+      await tables.create({
+        ...old.table("orders"),
+        name: `large${i}`,
+        uuid: `${i}`,
+        tags,
+        recovery: undefined,
+        derived: undefined,
+      } as never);
+    await old.archived();
+    const fresh = await lose();
+    expect((await fresh.restore()).notes.at(-1)).toBe("done: 1 of 12 tables restored (11 had no backup)");
   });
 
   it("still lets the other tables be restored if one table's entry is missing", async () => {

@@ -5,15 +5,6 @@ const mutant = caughtBy("formats");
 
 export const COMPACT_ITEM_MUTANTS: readonly Mutant[] = [
   mutant(
-    "S28",
-    "a table gets a dictionary before the upgrade is finished",
-    patch(
-      "database/jobs/dictionary-builder.ts",
-      "this.#options.clusterVersion() < CLUSTER_VERSION_0_2",
-      "false",
-    ),
-  ),
-  mutant(
     "E11",
     "a dictionary is used before every member has it",
     patch("database/jobs/key-rotation.ts", "await this.#untilEverywhere(entry.version, attempt);"),

@@ -186,11 +186,6 @@ export const GLOBAL_MUTANTS: readonly Mutant[] = [
     patch("database/operations/forwarding.ts", 'operation.effect !== "definition"', "true"),
   ),
   mutant(
-    "G20",
-    "a link needs no cluster version",
-    patch("database/global/links.ts", "clusterVersion() < CLUSTER_VERSION_0_2", "false"),
-  ),
-  mutant(
     "G4",
     "a merge leaves small index rows to the backfill",
     patch("database/replica/global-write.ts", " && isLarge(effect)"),

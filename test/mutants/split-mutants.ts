@@ -187,11 +187,6 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
     patch("cluster/changes/unsafe-recovery.ts", "lastIndex > 0 ||", "lastIndex >= 0 ||"),
   ),
   mutant(
-    "L20",
-    "a topology lists its seals before the first split",
-    patch("ring/topology-codec.ts", "topology.sealTimes.length > 0 && "),
-  ),
-  mutant(
     "L21",
     "a child's shard id has the time of its stream",
     patch(LOOKUP, "partitions.sealedAtMs(child), stream", "stream"),

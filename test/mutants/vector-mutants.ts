@@ -151,11 +151,6 @@ export const VECTOR_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     "V15",
-    "a vector index is created beside old nodes",
-    patch("database/validation/vector-spec.ts", "clusterVersion < CLUSTER_VERSION_0_2", "false"),
-  ),
-  mutant(
-    "V15",
     "a backup with a vector index has the old format",
     patch("database/backup/records/manifests.ts", "ObjectFormat.withVectorIndexes", "ObjectFormat.first"),
   ),

@@ -61,13 +61,18 @@ describe.each(recordedReleases())("the network messages recorded from release %s
     expect(() => readResponse(name, "", { status: 200, text: adminResponses[name]! })).not.toThrow();
   });
 
-  it("include bootstrap, topology and monitoring messages that the current build can decode", () => {
+  it("include bootstrap and topology messages that the current build can decode", () => {
     expect(payloadsOf(BOOTSTRAP_TOPIC).map((bytes) => decodeBootstrapMessage(bytes).kind)).toContain(
       "accept",
     );
     expect(payloadsOf(TOPOLOGY_TOPIC).map((bytes) => decodeTopologyMessage(bytes).kind)).toEqual(
       expect.arrayContaining(["join", "document", "report", "askVersions", "versions"]),
     );
+  });
+
+  // Only members exchange these, and a node of 0.1.0 cannot be one.
+  if (release === "0.1.0") return;
+  it("include monitoring messages that the current build can decode", () => {
     const replies = payloadsOf(MONITOR_TOPIC).map(
       (bytes) => (JSON.parse(Buffer.from(bytes).toString()) as { answer?: object }).answer,
     );

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { hasHandedOver, type Topology } from "../../ring/topology.js";
-import { topologyOf } from "./topologies.js";
+import { hasHandedOver, initialTopology, type Topology } from "../../ring/topology.js";
+import { describeMember, topologyOf } from "./topologies.js";
 
 const active = topologyOf(["a", "b", "c", "d"]);
 const storeId = active.members.find(({ nodeId }) => nodeId === "d")!.storeId;
@@ -25,4 +25,13 @@ it("a removed node counts as having handed over its data only if it was decommis
   expect(hasHandedOver("d", active, gone)).toBe(false);
   const recovered = { ...gone, lineage: { id: "x", epoch: 9, lost: ["d"] } };
   expect(hasHandedOver("d", leaving, recovered)).toBe(false);
+});
+
+it("the first topology of a cluster that release 0.1.0 formed has the voters that it had then", () => {
+  const members = ["a", "b", "c", "d", "e"].map((nodeId) => describeMember(nodeId));
+  const votersAt = (clusterVersion: number) =>
+    initialTopology({ clusterId: "c", clusterVersion, members, partitionCount: 8, replicationFactor: 5 })
+      .voters;
+  expect(votersAt(1)).toEqual(["a", "b", "c"]);
+  expect(votersAt(2)).toHaveLength(5);
 });

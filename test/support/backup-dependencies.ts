@@ -1,5 +1,4 @@
 import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
-import { CLUSTER_VERSIONS } from "../../core/version.js";
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
 import type { RegionDependencies } from "../../database/global/regions.js";
 import { ChangeRows } from "../../database/replica/change-rows.js";
@@ -22,7 +21,6 @@ export function backupDependencies(
   return {
     group,
     clusterId: "test-cluster",
-    clusterVersion: () => CLUSTER_VERSIONS.max,
     objects: undefined,
     backupBucket: "covey-backups",
     restoreTestIntervalMs: 0,

@@ -62,6 +62,7 @@ export function largeCluster(options: LargeClusterOptions = {}) {
     "/cluster/events": { events },
     "/cluster/hot": { perSecond: 0, unreachable: dead, tables: [], partitions: [], keys: [] },
     "/backups/status": backupStatus(),
+    "/regions": { region: "east", accountId: "0", clusterId: "c", nowMs: atMs, links: [], tables: [] },
     "/topology": topologyOf(nodes, holders),
   };
 }

@@ -27,7 +27,7 @@ export function bytesOfFiles(files: readonly ListedObject[]): number {
   return files.reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
-/** Identifies files by their names, sizes and versions. Release 0.1.0 knows only `filesDigest`, and drops the other. */
+/** Identifies files by their names, sizes and versions. A job that release 0.1.0 started has only `filesDigest`. */
 export function digestsOf(files: readonly ListedObject[]): { filesDigest: string; versionsDigest: string } {
   const [names, versions] = [createHash("sha256"), createHash("sha256")];
   for (const { name, bytes, version } of files) {

@@ -6,8 +6,8 @@
  *     catalog/<hash>         the region, the account, and the names of the parts
  *     catalog-parts/<hash>   one table, or some identities
  *
- * So no object grows with the size of the tables' definitions, and damage to a part costs one table (B21). At cluster
- * version 1, `catalog/<hash>` has everything itself.
+ * So no object grows with the size of the tables' definitions, and damage to a part costs one table (B21). In backups of
+ * cluster version 1, `catalog/<hash>` has everything itself.
  */
 import { createHash } from "node:crypto";
 import { z } from "zod";
@@ -20,8 +20,7 @@ import type { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { batchesOf } from "../../../core/batches.js";
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { ArnScope } from "../../../core/ids.js";
-import { DamagedObjectError, OBJECT_BYTES_MAX } from "../../../core/object-store.js";
-import { CLUSTER_VERSION_0_2 } from "../../../core/version.js";
+import { DamagedObjectError } from "../../../core/object-store.js";
 import type { SystemGroup } from "../../../replication/system-group/system-group.js";
 import type { TableCatalog } from "../../tables/table-catalog.js";
 import { forBackup, type TableDefinition } from "../../tables/table-definition.js";
@@ -36,8 +35,6 @@ import {
 
 const OBJECT_CONCURRENCY = 16;
 const IDENTITY_PART_BYTES = 4 * 2 ** 20;
-/** A larger catalog is stored in parts even at cluster version 1, because no release could read it otherwise. */
-const WHOLE_BYTES_MAX = OBJECT_BYTES_MAX - 2 ** 20;
 
 export interface Catalog extends SavedIdentities {
   /** The region and account that the ARNs in its policies refer to. */
@@ -69,7 +66,6 @@ export type PartCache = Map<string, Content>;
 interface Part {
   readonly name: string;
   readonly table?: string;
-  readonly bytes: number;
   readonly content: Omit<Content, "secretAccessKeys">;
 }
 
@@ -78,7 +74,6 @@ export interface CatalogSources {
   readonly tables: TableCatalog;
   readonly account: () => Account;
   readonly secrets: ClusterSecrets | undefined;
-  readonly clusterVersion: () => number;
 }
 
 export class CatalogWriter {
@@ -113,33 +108,23 @@ export class CatalogWriter {
    * another node writes. Rejects with the store's errors.
    */
   async store(store: BackupStore, signal: AbortSignal): Promise<string> {
-    const { group, tables, account, clusterVersion } = this.#sources;
+    const { group, tables, account } = this.#sources;
     // A store that the cluster has just adopted has no catalog yet, and a new archive key needs a new one.
     const storeVersion = group.get(STORE_RECORD_KEY)?.version ?? 0;
-    const state = [this.state, storeVersion, clusterVersion()].join();
+    const state = [this.state, storeVersion].join();
     if (state === this.#stored?.state) return this.#stored.name;
 
     const { region, accountId } = account().scope;
     // With the tables' revisions, these counters make the content differ even after a change is undone.
     const common = { counters: [tables.lastId, identitiesVersion(group)], scope: { region, accountId } };
-    const all = this.#parts(storeVersion);
-    const isWhole =
-      clusterVersion() < CLUSTER_VERSION_0_2 &&
-      all.reduce((sum, { bytes }) => sum + bytes, 0) <= WHOLE_BYTES_MAX;
-    const parts = isWhole ? [] : all;
-    const known = isWhole || this.partNames.length > 0 ? this.partNames : await listParts(store, signal);
+    const parts = this.#parts(storeVersion);
+    const known = this.partNames.length > 0 ? this.partNames : await listParts(store, signal);
     await this.#putParts(store, parts, known, signal);
 
-    const index = { ...common, parts: all.map(({ name, table }) => ({ name, table })) };
-    const name = CATALOG_PREFIX + hashOf(JSON.stringify([isWhole, index]));
-    const whole = () => ({
-      ...common,
-      ...this.#withSecrets({
-        tables: all.flatMap(({ content }) => content.tables),
-        identities: all.flatMap(({ content }) => content.identities),
-      }),
-    });
-    await store.put(name, Buffer.from(JSON.stringify(isWhole ? whole() : index)), signal);
+    const index = { ...common, parts: parts.map(({ name, table }) => ({ name, table })) };
+    // Release 0.2.0 hashes the `false` too. With two names for one content, a deleted name could come back.
+    const name = CATALOG_PREFIX + hashOf(JSON.stringify([false, index]));
+    await store.put(name, Buffer.from(JSON.stringify(index)), signal);
     this.#stored = { name, state, parts };
     return name;
   }
@@ -158,7 +143,7 @@ export class CatalogWriter {
       this.#tableParts = { storeVersion, parts: new WeakMap() };
     const partOf = (content: Part["content"], version = 0): Part => {
       const text = JSON.stringify([storeVersion, version, content]);
-      return { name: CATALOG_PARTS_PREFIX + hashOf(text), bytes: Buffer.byteLength(text), content };
+      return { name: CATALOG_PARTS_PREFIX + hashOf(text), content };
     };
     const { parts } = this.#tableParts;
     const live = tables.all().filter(({ deletedAtMs }) => deletedAtMs === undefined);

@@ -51,7 +51,7 @@ const importSchema = loadSchema.extend({
   /** The job continues with the file at this index, after this line. */
   file: z.number(),
   line: z.number(),
-  /** The number of items already read from the next line. Release 0.1.0 drops this, and reports such a line as invalid. */
+  /** The number of items already read from the next line. */
   part: z.number().optional(),
   /** The size of the lines read so far, after decompression. */
   processedBytes: z.number(),

@@ -1,6 +1,5 @@
 import { CoveyError, validationError } from "../../../core/errors.js";
 import { checkObjectName } from "../../../core/object-store.js";
-import { CLUSTER_VERSION_0_2 } from "../../../core/version.js";
 import { bytesOfFiles, digestsOf } from "../../backup/formats/import-files.js";
 import { exportsFolder } from "../../backup/records/exports.js";
 import { COMPRESSION_TYPES, type BulkLoadState } from "../../backup/records/load-jobs.js";
@@ -110,10 +109,6 @@ export const startBulkPutItems: Operation<StartRequest> = {
     const input = { InputCompressionType: "NONE", ...given.InputS3Configuration } as const;
     const output = given.OutputS3Configuration;
     const request = { ...given, InputS3Configuration: input, PerformanceTier };
-    if (services.clusterVersion() < CLUSTER_VERSION_0_2)
-      throw validationError(
-        `Bulk operations need cluster version ${CLUSTER_VERSION_0_2}: upgrade all nodes, and then run "covey upgrade finish"`,
-      );
     clientBucket(output, exportsFolder(output.S3KeyPrefix), services);
     if (output.S3SseAlgorithm === "KMS")
       throw validationError(

@@ -2,7 +2,6 @@
 import { compareBytes, keyAfter } from "../../../core/bytes.js";
 import { validationError } from "../../../core/errors.js";
 import type { Item } from "../../../core/items/attribute-value.js";
-import { CLUSTER_VERSION_0_2 } from "../../../core/version.js";
 import type { KeyCondition } from "../../expressions/expressions.js";
 import type { KeyRange } from "../../records/record-key.js";
 import { schemaOf } from "../../tables/query-range.js";
@@ -33,11 +32,10 @@ export function endsRange({ table, index, range, reverse }: QueryPlan, storageKe
 }
 
 /** Returns the part of the range after the start key. Throws ValidationException if a page cannot start there. */
-export function rangeAfter(plan: QueryPlan, start: Start, clusterVersion: number): KeyRange {
+export function rangeAfter(plan: QueryPlan, start: Start): KeyRange {
   const { range, reverse } = plan;
   const { storageKey } = start;
-  // Release 0.1.0 returns the key that ends a range, so it is accepted while such a node can be in the cluster.
-  if (!includes(range, storageKey) || (clusterVersion >= CLUSTER_VERSION_0_2 && endsRange(plan, storageKey)))
+  if (!includes(range, storageKey) || endsRange(plan, storageKey))
     throw validationError(problemOf(plan, start));
   return reverse ? { gte: range.gte, lt: storageKey } : { gte: keyAfter(storageKey), lt: range.lt };
 }

@@ -117,7 +117,7 @@ export const query: Operation<QueryRequest> = {
     refusePathsIntoKeys(table, condition?.paths);
 
     const plan: QueryPlan = { table, index, key, range, reverse };
-    const { gte, lt } = from ? rangeAfter(plan, from, services.clusterVersion()) : range;
+    const { gte, lt } = from ? rangeAfter(plan, from) : range;
     const read: PageRequest = {
       kind: "page",
       gte,

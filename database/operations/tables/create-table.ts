@@ -190,6 +190,6 @@ function definitionOf(
     ...(mode === "PAY_PER_REQUEST" && { onDemandSinceMs: createdAtMs }),
     ...definedSettings(request, services.config, services.tables.sealsNewTables),
   };
-  checkVectorIndexes(table, services.clusterVersion());
+  checkVectorIndexes(table);
   return withWarmThroughput(table, request);
 }

@@ -46,7 +46,7 @@ export const deleteTable: Operation<{ readonly TableName: string }> = {
       return needsArchive ? table : { ...table, deletedAtMs: clock.wallMs() };
     };
     let { table } = await tables.change(request.TableName, mark, context);
-    // B11: the system backup needs a running archive. A node of release 0.1.0 opens none for a DELETING table.
+    // B11: the system backup needs a running archive.
     while (statusOf(table) !== "DELETING") {
       await backup.archiver.start(table);
       archived = table;

@@ -148,11 +148,7 @@ function withIndex(
 }
 
 /** Concurrent changes can pair a billing mode with another mode's capacity. The mode then decides, in the same way everywhere. */
-function withCapacity(
-  table: GlobalTable,
-  wanted: Settings,
-  { clock, clusterVersion }: Services,
-): TableDefinition {
+function withCapacity(table: GlobalTable, wanted: Settings, { clock }: Services): TableDefinition {
   const billingMode = parseFromRegion(
     "billing mode",
     z.enum(["PROVISIONED", "PAY_PER_REQUEST"]),
@@ -182,6 +178,6 @@ function withCapacity(
   );
   const since = isOnDemand && table.billingMode !== billingMode && { onDemandSinceMs: clock.wallMs() };
   const changed = { ...withOwn, billingMode, ...since, derived: { ...table.derived, globalIndexes } };
-  checkVectorIndexes(changed, clusterVersion());
+  checkVectorIndexes(changed);
   return changed;
 }

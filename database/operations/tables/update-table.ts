@@ -147,7 +147,7 @@ export function updatedTable(
     ...definedSettings(request, services.config, table.keyring !== undefined, table),
   };
   const withIndexes = withIndexUpdates(table, changedTable, request, nowMs);
-  checkVectorIndexes(withIndexes, services.clusterVersion());
+  checkVectorIndexes(withIndexes);
   return withWarmThroughput(withIndexes, request);
 }
 

@@ -326,7 +326,7 @@ export const ADMIN_ROUTES = {
     path: "/console/end-links",
     permission: "covey:Administer",
     reach: [],
-    description: "Ends all of the administrator's console links (U9). Needs cluster version 2.",
+    description: "Ends all of the administrator's console links (U9).",
     input: noInput,
     output: z.object({}),
     audit: "call",

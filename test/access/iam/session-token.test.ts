@@ -54,13 +54,7 @@ test("revoking the administrator's sessions applies on every node, but not to la
   const other = new IamNode(node.group);
   const [before, ofAlice] = [await sessionOf(ADMINISTRATOR), await sessionOf(alice)];
   expect(other.find(before)).toBeDefined();
-  const endLinksAt = (clusterVersion: number) =>
-    createAdminHandlers({
-      identities: node.identities,
-      topology: () => ({ view: () => ({ clusterVersion }) }),
-    } as never).endLinks({}, undefined);
-  await expect(endLinksAt(1)).rejects.toThrow("needs cluster version 2");
-  await endLinksAt(2);
+  await createAdminHandlers({ identities: node.identities } as never).endLinks({}, undefined);
   const sessions = [before, ofAlice, await sessionOf(ADMINISTRATOR)];
   expect(sessions.map((session) => other.find(session) !== undefined)).toEqual([false, true, true]);
 });

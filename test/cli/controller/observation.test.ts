@@ -79,13 +79,13 @@ it("the controller counts a node as lagging if it lacks what others had committe
   expect(await behindAt(30, 29, 15)).toEqual([false, false, true]);
 });
 
-it("the controller detects a running partition split, and ignores the need for a split while the cluster's version is too old for one", async () => {
+it("the controller detects a running partition split, and the need for one", async () => {
   const clusterWith = async (view: NonNullable<StandInTopology["view"]>) => {
     await setAll({ ...topology(7, 3), view });
     return ((await observer().observe(SET)) as Observation).cluster;
   };
-  expect(await clusterWith({ needsSplit: true })).toMatchObject({ needsSplit: false, isSplitting: false });
-  expect(await clusterWith({ needsSplit: true, clusterVersion: 2 })).toMatchObject({ needsSplit: true });
+  expect(await clusterWith({ needsSplit: true })).toMatchObject({ needsSplit: true, isSplitting: false });
+  expect(await clusterWith({})).toMatchObject({ needsSplit: false });
   const split = { count: 2, isCanceled: false, waitingFor: "" };
   expect(await clusterWith({ split })).toMatchObject({ isSplitting: true });
 });

@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { planSplit, type SplitContext } from "../../../cluster/changes/split-plan.js";
 import { scheduleSplit, TWINS_MAX, type SplitReport } from "../../../cluster/changes/split-schedule.js";
-import { encodeTopology } from "../../../ring/topology-codec.js";
 import type { Topology } from "../../../ring/topology.js";
 import { changed, codeOf, describeMember, planned, topologyOf } from "../../ring/topologies.js";
 
@@ -29,7 +28,6 @@ describe("a plan to split the cluster's partitions", () => {
   });
 
   test.each<[string, Topology, Partial<SplitContext>, RegExp]>([
-    ["an upgrade is not finished", { ...idle, clusterVersion: 1 }, {}, /covey upgrade finish/],
     ["a node is down", idle, { isReachable: (nodeId) => nodeId !== "b" }, /name-b is unreachable/],
     [
       "a disk is too full",
@@ -46,10 +44,6 @@ describe("a plan to split the cluster's partitions", () => {
 });
 
 describe("the cluster topology during partition splitting", () => {
-  test("has no new field until the first split, so that release 0.1.0 can still read it", () => {
-    expect(Buffer.from(encodeTopology(idle)).toString()).not.toMatch(/split|seal|founding/);
-  });
-
   test("records partitions as split only in order, and only those that were cleared to start splitting", () => {
     expect(codeOf(started, { kind: "recordSeal", child: 8, sealedAtMs: 1 })).toBe("stale");
     expect(codeOf(opened, { kind: "recordSeal", child: 9, sealedAtMs: 1 })).toBe("stale");

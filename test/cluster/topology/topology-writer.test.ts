@@ -152,13 +152,13 @@ describe("the topology in the system group", () => {
     }
   });
 
-  it("stays one whole document while release 0.1.0 may have to read it", async () => {
+  it("continues from the one whole document that cluster version 1 stored", async () => {
     const group = new FakeSystemGroup();
     const old = fence({ ...first, clusterVersion: 1 });
-    for (const topology of [old, fence(old)])
-      await group.compareAndSet(topologyRecordsIn(group).changesFor(topology));
-    expect([...group.records.values()]).toMatchObject([
-      { key: TOPOLOGY_RECORD, value: encodeTopology(fence(old)) },
-    ]);
+    await group.compareAndSet([{ key: TOPOLOGY_RECORD, expectedVersion: 0, value: encodeTopology(old) }]);
+    expect(group.recorded).toEqual(old);
+    const raised = changed(old, { kind: "raiseVersion", version: 2 });
+    await group.compareAndSet(topologyRecordsIn(group).changesFor(raised));
+    expect(group.recorded).toEqual(raised);
   });
 });

@@ -298,11 +298,6 @@ it("a link's key is stored wrapped, and outlasts its cluster secret once it is r
   expect(client.mock.calls[0]![0].credentials).toEqual(credentials);
 });
 
-it("a cluster at version 1 cannot be linked", async () => {
-  const { database } = new SingleNode({ backup: { clusterVersion: () => 1 } });
-  await expect(new GlobalAdmin(database.regions).link(LINK)).rejects.toThrow("covey upgrade finish");
-});
-
 it("a backup has no shared record, and the table that is restored from it is ordinary", async () => {
   const regions = await withReplica();
   const {

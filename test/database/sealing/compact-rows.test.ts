@@ -46,7 +46,6 @@ beforeEach(async () => {
   node = new SingleNode({
     partitionCount: 1,
     cacheBytes: 0,
-    backup: { clusterVersion: () => clusterVersion },
   });
   const StreamSpecification = { StreamEnabled: true, StreamViewType: "NEW_AND_OLD_IMAGES" };
   await node.run("CreateTable", { ...tableRequest(TableName, "pk:S"), StreamSpecification });
@@ -89,12 +88,6 @@ it("names that appear later are appended, and a request that began earlier can r
   await put(newer(1));
   expect([await get(999), await get(1)]).toEqual([itemOf(999), newer(1)]);
   expect(openItem(earlier, rowKey(1), await row(1))).toEqual(openItem(table(), rowKey(1), await row(1)));
-});
-
-it("a table gets no dictionary before cluster version 2", async () => {
-  clusterVersion = 1;
-  await fill();
-  expect(table().keyring!.ids).toEqual([1]);
 });
 
 it("a table with the tag covey:dictionary = off gets no dictionary", async () => {

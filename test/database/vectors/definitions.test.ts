@@ -73,17 +73,6 @@ describe("the definition of a vector index", () => {
     await expect(node.run("UpdateTable", { TableName, ...more })).rejects.toThrow(message);
   });
 
-  it("is refused while nodes of release 0.1.0 may run (V15)", async () => {
-    const node = new SingleNode({ backup: { clusterVersion: () => 1 } });
-    await expect(node.run("CreateTable", vectorTable(TableName, [PLAIN]))).rejects.toThrow(
-      "cluster version 2",
-    );
-    await createTable(node, TableName, "pk:S");
-    await expect(node.run("UpdateTable", { TableName, VectorIndexUpdates: [other] })).rejects.toThrow(
-      "cluster version 2",
-    );
-  });
-
   it("can be added to a table with invalid vectors, which it skips, and can be deleted again (V1)", async () => {
     const node = new SingleNode();
     await createTable(node, TableName, "pk:S");

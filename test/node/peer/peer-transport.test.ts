@@ -44,27 +44,23 @@ describe("a connection between two nodes", () => {
     expect(b.linkChanges).toEqual([{ peer: "a", up: true }]);
   });
 
-  it("shortens the ballots of both ends once the cluster has version 2, without reconnecting", async () => {
-    let min = 1;
-    const [a, b] = await peers.pair({ startId: "12345678", versions: () => ({ min, max: 2 }) });
-    const messages = ["a", "b"].map((nodeId): PeerMessage => ({
-      kind: "takeOver",
-      partition: 1,
-      epoch: 1,
-      ballot: { round: 1, nodeId, boot: 0x12345678 },
-    }));
-    const bytesOfBoth = async (): Promise<number> => {
+  it("shortens the ballots of both ends, unless they are from an earlier start", async () => {
+    const [a, b] = await peers.pair({ startId: "12345678" });
+    const bytesOf = async (nodeId: string, boot: number): Promise<number> => {
+      const message: PeerMessage = {
+        kind: "takeOver",
+        partition: 1,
+        epoch: 1,
+        ballot: { round: 1, nodeId, boot },
+      };
       const before = a.linkTo(b).exchange.bytesSent;
-      for (const message of messages) a.transport.send("b", message);
-      await until(() => b.received.length === 2);
-      expect(b.received.splice(0).map(({ message }) => message)).toEqual(messages);
+      a.transport.send("b", message);
+      await until(() => b.received.length === 1);
+      expect(b.received.pop()!.message).toEqual(message);
       return a.linkTo(b).exchange.bytesSent - before;
     };
-    const long = await bytesOfBoth();
-    min = 2;
-    await beatAndHear(a, b);
-    expect(await bytesOfBoth()).toBeLessThan(long);
-    expect(a.linkChanges).toHaveLength(1);
+    const long = await bytesOf("a", 0x12345677);
+    for (const nodeId of ["a", "b"]) expect(await bytesOf(nodeId, 0x12345678)).toBeLessThan(long);
   });
 
   it("batches all messages sent in one event loop turn into one frame", async () => {

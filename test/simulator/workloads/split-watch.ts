@@ -11,7 +11,6 @@ import {
 import { decodeEntry } from "../../../replication/consensus/entry.js";
 import { decodeRange, isRangeKey } from "../../../replication/log/range-record.js";
 import { decodeLogEntry, logKey } from "../../../replication/log/records.js";
-import { encodeTopology } from "../../../ring/topology-codec.js";
 import { sameNodes, type Topology } from "../../../ring/topology.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import { hasLocks } from "../meetings.js";
@@ -31,8 +30,6 @@ export class SplitWatch {
   start(): void {
     const { cluster, watch } = this.#run;
     let before = cluster.newest;
-    if (/"sealTimes"|"split"/.test(Buffer.from(encodeTopology(before)).toString()))
-      this.#fail("L20", "the topology has a field of splits before the first one");
     watch.onFork = ({ name }, child) => this.#checkSeal(cluster.nodeOf(name), child);
     cluster.onTopology.add((node, after) => {
       this.#checkChildren(node);

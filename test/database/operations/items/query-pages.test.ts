@@ -91,8 +91,3 @@ it("a Query with KeyConditions notices the end of its range too", async () => {
   expect(await pages(request)).toBe("bd");
   expect((await node.error("Query", { ...request, ...from("ad") })).message).toBe(PREDICATE);
 });
-
-it("during an upgrade, a Query accepts the key that release 0.1.0 returns at the end of a range", async () => {
-  const old = await filled(new SingleNode({ backup: { clusterVersion: () => 1 } }));
-  expect((await old.run("Query", { ...query("#s <= :d", "forwards"), ...from("ad") })).Items).toEqual([]);
-});
