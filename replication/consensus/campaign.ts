@@ -115,6 +115,13 @@ export class Campaign {
       });
   }
 
+  /** Asks the peer again, because a pre-vote is dropped while its link is down, as it is just after a start. */
+  linkCameUp(peer: NodeId): void {
+    const stage = this.#stage;
+    if (stage.kind === "asking" && this.#otherVoters().includes(peer))
+      this.#outgoing.send(peer, { kind: "preVote", ...headerOf(this.#parts), ballot: stage.ballot });
+  }
+
   preVoteReplied(from: NodeId, message: PreVoteReply, nowMs: number): void {
     const stage = this.#stage;
     if (stage.kind !== "asking" || !sameBallot(stage.ballot, message.ballot)) return;

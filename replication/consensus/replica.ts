@@ -326,7 +326,7 @@ export class Replica {
 
   /** Called when the link to a peer comes up or breaks. */
   linkChanged(peer: NodeId, up: boolean): void {
-    if (up) this.#proposer?.linkCameUp(peer);
+    if (up) (this.#proposer ?? this.#campaign).linkCameUp(peer);
     else this.#acceptor.linkBroke(peer);
   }
 

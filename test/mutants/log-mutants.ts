@@ -15,6 +15,11 @@ const byExplorer = caughtBy("explorer");
 
 export const LOG_MUTANTS: readonly Mutant[] = [
   byLog(
+    "R12",
+    "a candidate does not ask again when a link comes up",
+    patch(CAMPAIGN, "this.#otherVoters().includes(peer)", "false"),
+  ),
+  byLog(
     "R1, R14",
     "promises are not synced",
     patch(TURNS, SYNC, `const sync = turn.promise ? "none" : "group";`),

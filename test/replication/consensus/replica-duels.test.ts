@@ -29,6 +29,15 @@ describe("competing for leadership (R12)", () => {
     }
   });
 
+  it("a candidate asks again as soon as a link comes up, instead of waiting for its timeout", () => {
+    const group = new ReplicaGroup(THREE);
+    group.campaign("a");
+    group.drop();
+    group.at("a", (replica) => replica.linkChanged("b", true));
+    group.settle();
+    expect(group.replica("a").isOpen).toBe(true);
+  });
+
   it("a replica that keeps failing pre-votes while cut off does not depose the leader when it returns", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
