@@ -20,7 +20,7 @@ export const WARNING = `Look at the backups first: they may have what is lost he
 If another node has the data, or the right volume is only not mounted, start that first. Accept the loss on one node at a time, and
 only while "/readyz" still says that it waits: two nodes with older stores can outvote one that is intact. Accepting the
 loss gives up acknowledged writes, leaves a gap in point-in-time recovery, and fails the restores and imports that are running.
-If the store is from before a "covey split", it can also lose the new partitions, with half of the items: restore a backup instead.
+If the store is from before or during a "covey split", it can also lose the new partitions, with half of the items: restore a backup instead.
 `;
 
 /**

@@ -1,7 +1,7 @@
 /** Opens and closes a node's replicas as configurations change, and manages the data left by closed replicas. */
 import { Semaphore } from "../core/async/semaphore.js";
 import { type NodeId, type PartitionId, SYSTEM_PARTITION, type Epoch } from "../core/ids.js";
-import { parentOf } from "../core/partition-map.js";
+import { firstDepthOf, parentOf } from "../core/partition-map.js";
 import { reached } from "../core/reached.js";
 import { votersOf, type Configuration } from "../ring/configuration.js";
 import { isDistrusted, type StoreState } from "../storage/directory/store-state.js";
@@ -225,20 +225,33 @@ export class OpenReplicas implements TwinHost {
     return partition >= this.#foundingCount && partition !== SYSTEM_PARTITION;
   }
 
+  /** An unsafe recovery can take a child away again. */
   #isHeld(partition: PartitionId): boolean {
-    return isReplica(this.configurationOf(partition)!, this.#context.self);
+    const configuration = this.configurationOf(partition);
+    return configuration !== undefined && isReplica(configuration, this.#context.self);
   }
 
-  /** Whether an unsafe recovery or an accepted loss has left this node as the only voter. Nobody can then send it a copy. */
-  #isOnlySource(configuration: Configuration): boolean {
-    const voters = votersOf(configuration);
-    return configuration.recoveryEpoch !== undefined && voters.every((voter) => voter === this.#context.self);
+  /**
+   * Whether this node is the child's only voter, and an unsafe recovery or an accepted loss has come after the seal. Only then has an
+   * operator agreed to lose the child (L19).
+   */
+  #mayStartEmpty(child: PartitionId, configuration: Configuration): boolean {
+    const { recoveryEpoch } = configuration;
+    if (recoveryEpoch === undefined || votersOf(configuration).some((voter) => voter !== this.#context.self))
+      return false;
+    const range = this.get(parentOf(this.#foundingCount, child))?.loggedRange();
+    const seal =
+      range?.isForced === false ? range.seals[firstDepthOf(this.#foundingCount, child) - 1] : undefined;
+    return seal === undefined || seal.recoveryEpoch < recoveryEpoch;
   }
 
   #mustStartEmpty({ partition, consensus }: PartitionReplica, configuration: Configuration): boolean {
     const isRecovered = configuration.recoveryEpoch !== consensus.configuration.recoveryEpoch;
     return (
-      this.#isChild(partition) && isRecovered && !consensus.isComplete && this.#isOnlySource(configuration)
+      this.#isChild(partition) &&
+      isRecovered &&
+      !consensus.isComplete &&
+      this.#mayStartEmpty(partition, configuration)
     );
   }
 
@@ -264,7 +277,8 @@ export class OpenReplicas implements TwinHost {
     const family = familyOf(store, child);
     const read = await restorePartition(store, family, settings);
     if (read.tail.lastIndex > 0 || read.corruption !== undefined) return read;
-    if (!this.#isOnlySource(configuration)) return { ...read, complete: read.complete && this.#isAfterLoss };
+    if (!this.#mayStartEmpty(child, configuration))
+      return { ...read, complete: read.complete && this.#isAfterLoss };
     reached("a lost child starts empty");
     // Its first transfer may have been under way.
     await store.write(emptying(family), { sync: "always" });

@@ -318,7 +318,12 @@ function placerFor(
     return partition >= topology.foundingCount && (copies.get(partition)?.lastIndex ?? 0) === 0;
   };
   return (partition) => {
-    const [best] = [...loads].filter(([nodeId]) => isBlank(nodeId, partition)).sort(([, a], [, b]) => a - b);
+    // A replica of a child comes first, and best one that has the seal, because it may still have a complete twin.
+    const rankOf = ([nodeId, load]: [NodeId, number]): number =>
+      takesPart(topology.partitions[partition]!, nodeId) ? -1 - states.get(nodeId)!.lastChild : load;
+    const [best] = [...loads]
+      .filter(([nodeId]) => isBlank(nodeId, partition))
+      .sort((a, b) => rankOf(a) - rankOf(b));
     if (best === undefined) return undefined;
     const [nodeId, load] = best;
     loads.set(nodeId, load + 1);

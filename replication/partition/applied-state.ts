@@ -174,13 +174,13 @@ export class AppliedState {
     this.work.requests++;
   }
 
-  /** Returns the partition's depth once all of `log` is applied. */
-  depthAfter(log: LogTail): number {
+  /** Returns the range once all of `log` is applied. */
+  rangeAfter(log: LogTail): RangeRecord {
     for (let index = log.lastIndex; index > Math.max(log.baseIndex, this.#appliedIndex); index--) {
       const effect = effectsOf(log.entryAt(index)!.bytes).find(({ key }) => isRangeKey(key));
-      if (effect !== undefined) return decodeRange(effect.value).seals.length;
+      if (effect !== undefined) return decodeRange(effect.value);
     }
-    return this.range.depth;
+    return this.range;
   }
 
   /** Takes the newly committed entries and returns those that may be applied now, including any held back earlier. */

@@ -38,7 +38,7 @@ import { ScrubSource } from "../scrub/scrub-source.js";
 import { ReplicaRecovery } from "./replica-recovery.js";
 import { StrongReads } from "./strong-reads.js";
 import type { Turn } from "../context/turn.js";
-import type { PartitionRange } from "../log/range-record.js";
+import type { PartitionRange, RangeRecord } from "../log/range-record.js";
 import { Twin, type StoredTwin, type TwinHost } from "./twin.js";
 import { VoteRecovery } from "./vote-recovery.js";
 import { WritePipeline } from "./write-pipeline.js";
@@ -208,10 +208,15 @@ export class PartitionReplica {
     return this.#applied.range;
   }
 
-  /** Returns the last child that the log has sealed, applied or not, or 0. Reads all unapplied entries. */
+  /** Returns the range at the end of the log, applied or not. Reads all unapplied entries. */
+  loggedRange(): RangeRecord {
+    return this.#applied.rangeAfter(this.consensus.tail);
+  }
+
+  /** Returns the last child that the log has sealed, or 0. */
   lastChild(): PartitionId {
     const { foundingCount, partition } = this.range;
-    const depth = this.#applied.depthAfter(this.consensus.tail);
+    const depth = this.loggedRange().seals.length;
     return depth > firstDepthOf(foundingCount, partition) ? childOf(foundingCount, partition, depth - 1) : 0;
   }
 

@@ -178,6 +178,16 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     "L19",
+    "a child starts empty because of a recovery before its seal",
+    patch("replication/open-replicas.ts", "seal.recoveryEpoch < recoveryEpoch", "true"),
+  ),
+  mutant(
+    "L19",
+    "a lost child starts on a node without its twin",
+    patch("cluster/changes/unsafe-recovery.ts", "? -1 - states.get(nodeId)!.lastChild", "? load"),
+  ),
+  mutant(
+    "L19",
     "a lost child keeps waiting for its transfer",
     patch("replication/open-replicas.ts", 'await store.write(emptying(family), { sync: "always" });'),
   ),

@@ -297,6 +297,14 @@ describe("an unsafe recovery during a split (L19)", () => {
     expect(viewOf(state).confirmation).toContain("so are all items of the partitions 8");
   });
 
+  it("restarts a child on its replica, which may have its twin, and not on a node with less load", () => {
+    const joined = changed(sealed, { kind: "join", member: describeMember("d") });
+    const [, state] = survivor(joined, "c");
+    const copies = new Map([...state.copies].filter(([partition]) => partition !== 8));
+    const plan = planned([survivor(joined, "d"), ["c", { ...state, copies }]], ["a", "b"]);
+    expect(plan.emptied).toEqual([{ partition: 8, survivor: "c" }]);
+  });
+
   it("does not delete an incomplete copy of a child that was once complete", () => {
     const state = survivor(sealed, "c", { copies: { 8: copy(2, 10, { complete: false }) } });
     expect(viewOf(state)).toMatchObject({ emptied: [], stuck: [8] });

@@ -28,6 +28,9 @@ function isSeal({ bytes }: LogEntry): boolean {
   return effects.some(({ key, value }) => isRangeKey(key) && decodeRange(value).sweep === "due");
 }
 
+const startSplit = () =>
+  run(survivor.call(({ services, topology }) => services.admin.startSplit(topology.epoch, () => undefined)));
+
 interface Stage {
   /** The last entry of the parent's log that the survivor gets, and the last that it knows to be committed, counted from the seal. */
   readonly gets: number;
@@ -59,9 +62,7 @@ async function split({ gets, commits, keepsTwin, hearsOfChild }: Stage): Promise
     cluster.network.deliverLater({ from, to, message: { ...message, commitIndex } }, 0.5);
     return true;
   };
-  await run(
-    survivor.call(({ services, topology }) => services.admin.startSplit(topology.epoch, () => undefined)),
-  );
+  await startSplit();
   await until("the others have swept", () => {
     const { depth, sweep } = victims[0]!.driver.replicaOf(0)!.range;
     return depth === 1 && sweep === "done";
@@ -80,8 +81,7 @@ async function recover(): Promise<readonly number[]> {
   const plan = await run(survivor.call(({ services }) => services.admin.planRecovery(lost)));
   if (plan === undefined || !("planId" in plan)) throw new Error(JSON.stringify(plan));
   await run(survivor.call(({ services }) => services.admin.commitRecovery(lost, plan)));
-  const isSplit = (): boolean => survivor.driver.replicaOf(1)?.range.sweep === "done";
-  await until("the split ends", () => cluster.isSettled && isSplit());
+  await until("the cluster settles", () => cluster.isSettled);
   return plan.emptied;
 }
 
@@ -121,9 +121,38 @@ it.each<[string, Partial<Stage>, { named: number[]; isLost: boolean }]>([
 ])("no item is lost without a warning if the survivor %s", async (_, stage, expected) => {
   await split({ ...ALL, ...stage });
   const named = await recover();
+  await until("the split ends", () => survivor.driver.replicaOf(1)?.range.sweep === "done");
   const count = await countItems();
   expect({ named, isLost: count < ITEM_COUNT }).toEqual(expected);
   expect(count).toBeGreaterThan(0);
   await putItems();
   expect(await countItems()).toBe(ITEM_COUNT);
+});
+
+it("a child that loses its twin long after a recovery does not start empty, and its parent keeps the rows", async () => {
+  await recover();
+  await startSplit();
+  const parent = survivor.driver.replicaOf(0)!;
+  while (parent.range.depth === 0) await cluster.world.run(cluster.world.nowMs + 0.2);
+  parent.twin.drop();
+  await cluster.world.run(cluster.world.nowMs + 30_000);
+  expect([survivor.driver.replicaOf(1)!.consensus.canVote, parent.range.sweep]).toEqual([false, "due"]);
+});
+
+it("a node goes on if a recovery's topology lacks a child that it has already opened", async () => {
+  await startSplit();
+  let before = survivor.topology;
+  while (survivor.topology.partitionCount === 1) {
+    before = survivor.topology;
+    await cluster.world.run(cluster.world.nowMs + 0.2);
+  }
+  const { epoch } = survivor.topology;
+  const recovered = {
+    ...before,
+    epoch: epoch + 1,
+    lineage: { id: "recovery", epoch: epoch + 1, lost: ["gone"] },
+  };
+  await run(survivor.call(({ services }) => services.topology.take(recovered)));
+  await cluster.world.run(cluster.world.nowMs + 5_000);
+  expect([survivor.topology.lineage?.id, survivor.isUp]).toEqual(["recovery", true]);
 });
