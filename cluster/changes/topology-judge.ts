@@ -10,7 +10,7 @@ import { isQuorum, systemConfigurationOf } from "../../ring/configuration.js";
 import { lastRecoveryOf, memberOf, type Topology } from "../../ring/topology.js";
 
 /** What a node knows about itself. */
-export interface Standing {
+export interface LocalState {
   /** Whether its store has lost writes, and so perhaps topologies (R16, R42). */
   readonly mayBeOutdated: boolean;
   /** True for the node itself, too. */
@@ -18,34 +18,27 @@ export interface Standing {
 }
 
 /**
- * `fetch` means that the node should ask a member for it. `diverged` means that it is newer, but does not continue the node's own.
- * The node then ignores it, and tells the operator.
+ * - `fetch`: the node should ask a member for it.
+ * - `diverged`: it has a higher epoch, but the node's own history has priority. The node ignores it, and tells the sender.
+ * - `superseded`: the node has gone on in a history that the cluster has given up. It cannot catch up, and must be replaced.
  */
-export type Verdict = "adopt" | "fetch" | "ignore" | "diverged";
-
-/** Whether `later` is `earlier`, or can follow it. */
-export function continues(earlier: Topology, later: Topology): boolean {
-  const isInOrder =
-    earlier.lineage?.id === later.lineage?.id
-      ? earlier.epoch <= later.epoch
-      : earlier.epoch < lastRecoveryOf(later);
-  const fenced = new Set(later.fenced);
-  return isInOrder && earlier.fenced.every((storeId) => fenced.has(storeId));
-}
+export type Verdict = "adopt" | "fetch" | "ignore" | "diverged" | "superseded";
 
 /** `sender` is undefined for a topology from the node's own copy of the system group, or from a recovery that it takes part in. */
 export function judgeTopology(
   own: Topology,
   offered: Topology,
   sender: NodeId | undefined,
-  { mayBeOutdated, isReachable }: Standing,
+  { mayBeOutdated, isReachable }: LocalState,
 ): Verdict {
-  if (offered.clusterId !== own.clusterId || offered.epoch <= own.epoch) return "ignore";
+  if (offered.clusterId !== own.clusterId) return "ignore";
+  const isFromMember = sender === undefined || memberOf(own, sender) !== undefined;
+  if (isFromMember && supersedes(offered, own)) return "superseded";
+  if (offered.epoch <= own.epoch) return "ignore";
   if (!continues(own, offered)) return "diverged";
-  if (sender === undefined || memberOf(own, sender) !== undefined) return "adopt";
-  // The sender may belong to a copy of this cluster. Believe it only if the members cannot be expected to know better.
-  const isCutOff = !isQuorum(systemConfigurationOf(own), isReachable);
-  return mayBeOutdated || isCutOff ? "adopt" : "fetch";
+  // Any other sender may belong to a copy of this cluster. Believe it only if the members cannot be expected to know better.
+  const isCutOff = (): boolean => !isQuorum(systemConfigurationOf(own), isReachable);
+  return isFromMember || mayBeOutdated || isCutOff() ? "adopt" : "fetch";
 }
 
 /**
@@ -55,5 +48,25 @@ export function judgeTopology(
  */
 export function baseOfChange(own: Topology, recorded: Topology, isLeader: boolean): Topology | undefined {
   if (continues(own, recorded)) return recorded;
-  return continues(recorded, own) || isLeader ? own : undefined;
+  return continues(recorded, own) || (isLeader && !supersedes(recorded, own)) ? own : undefined;
+}
+
+/** Whether `later` is `earlier`, or can follow it. */
+export function continues(earlier: Topology, later: Topology): boolean {
+  const isInOrder =
+    earlier.lineage?.id === later.lineage?.id
+      ? earlier.epoch <= later.epoch
+      : earlier.epoch < lastRecoveryOf(later);
+  return isInOrder && keepsFences(earlier, later);
+}
+
+/** Whether `other` has a later lineage, which began too early to continue `own`. */
+function supersedes(other: Topology, own: Topology): boolean {
+  const begin = lastRecoveryOf(other);
+  return lastRecoveryOf(own) < begin && begin <= own.epoch && keepsFences(own, other);
+}
+
+function keepsFences(earlier: Topology, later: Topology): boolean {
+  const fenced = new Set(later.fenced);
+  return earlier.fenced.every((storeId) => fenced.has(storeId));
 }

@@ -20,7 +20,7 @@ import type { ReplicationDriver } from "../../replication/replication-driver.js"
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
 import type { Transport } from "../../replication/transport.js";
 import { isQuorum, majorityOf } from "../../ring/configuration.js";
-import { memberOf, takesPart, type Topology } from "../../ring/topology.js";
+import { lastRecoveryOf, memberOf, takesPart, type Topology } from "../../ring/topology.js";
 import { StoreClosedError } from "../../storage/errors.js";
 import type { Store } from "../../storage/store.js";
 import { judgeTopology } from "../changes/topology-judge.js";
@@ -106,6 +106,8 @@ export class TopologyDriver {
   #grownFor = 0;
   /** The highest epoch that was logged as diverged. */
   #divergedEpoch = 0;
+  /** The epoch of the latest lineage that has superseded the topology of this node. */
+  #supersededAt = 0;
   readonly #joinRequests: JoinRequests;
   readonly #reporting: Ticker;
   readonly #stops: (() => void)[] = [];
@@ -180,6 +182,12 @@ export class TopologyDriver {
 
   get topology(): Topology {
     return this.#applier.topology;
+  }
+
+  /** Empty unless the cluster has given up this node's history. */
+  get notReadyReason(): string {
+    if (this.#supersededAt <= lastRecoveryOf(this.topology)) return "";
+    return `this node has missed the unsafe recovery or accepted loss at epoch ${this.#supersededAt}, and cannot catch up: stop it and replace it`;
   }
 
   /** The node that currently executes moves, as far as this node knows. Undefined if no voter is reachable. */
@@ -375,15 +383,19 @@ export class TopologyDriver {
   #offer(offered: Topology, sender?: NodeId): void {
     const { mayBeOutdated, log } = this.#options;
     const own = this.#applier.newest;
-    const standing = { mayBeOutdated: mayBeOutdated(), isReachable: this.context().isReachable };
-    switch (judgeTopology(own, offered, sender, standing)) {
+    const local = { mayBeOutdated: mayBeOutdated(), isReachable: this.context().isReachable };
+    switch (judgeTopology(own, offered, sender, local)) {
       case "adopt":
         return this.#applier.adopt(offered);
       case "fetch":
         return this.#fetchFromMemberOf(offered);
       case "ignore":
         return;
+      case "superseded":
+        this.#supersededAt = Math.max(this.#supersededAt, lastRecoveryOf(offered));
+        return;
       case "diverged":
+        if (sender !== undefined) this.#send(sender, { kind: "document", topology: this.topology });
         if (offered.epoch <= this.#divergedEpoch) return;
         this.#divergedEpoch = offered.epoch;
         log(

@@ -253,6 +253,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
 
   /** The reason why the node is not ready, or "" if it is. */
   waitingFor(): string {
+    if (this.#services?.topology.notReadyReason) return this.#services.topology.notReadyReason;
     if (this.#ready) {
       const notReadyReason =
         this.#context.platform.diskWatch.notReadyReason || this.#links.explain(this.nodeStore.notReadyReason);

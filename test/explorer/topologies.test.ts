@@ -18,6 +18,10 @@ test.each<[string, Scenario]>([
     { founders: "abc", changes: ["join d", "votes to d", "remove a", "remove b"], recoveries: ["ab"] },
   ],
   [
+    "the lost nodes accept a loss",
+    { founders: "abcd", changes: ["move", "accept loss"], recoveries: ["ab"] },
+  ],
+  [
     "both sides recover without the other",
     { founders: "abc", changes: ["join d", "move"], recoveries: ["ab", "bc"] },
   ],

@@ -6,7 +6,7 @@
  * The checks do not use epochs or lineages. They use the true ancestry of the topologies, which no node knows.
  */
 import { applyChanges } from "../../cluster/changes/topology-change.js";
-import { baseOfChange, judgeTopology } from "../../cluster/changes/topology-judge.js";
+import { baseOfChange, judgeTopology, type Verdict } from "../../cluster/changes/topology-judge.js";
 import { planRecovery, recoveryOf, type SurvivorState } from "../../cluster/changes/unsafe-recovery.js";
 import { BALLOT_NONE } from "../../core/ballot.js";
 import { majorityOf } from "../../ring/configuration.js";
@@ -122,6 +122,9 @@ class Histories {
   #commit(world: World, leader: string, quorum: readonly string[]): World | undefined {
     const { own, record, store } = world.nodes[leader]!;
     const base = baseOfChange(own.topology, record.topology, true);
+    if (base === undefined && verdictOf(world, leader, record) === "superseded") return undefined;
+    if (base === own.topology && isGivenUp(own, record))
+      throw new Error(`the leader ${leader} undoes a lineage`);
     if (base === undefined || (base !== own.topology && offer(world, leader, record) === undefined))
       throw new Error(`the leader ${leader} can never change the topology again`);
     if (base !== own.topology) return undefined;
@@ -192,6 +195,7 @@ class Histories {
     for (const [id, node] of running(world)) {
       checkStrangers(world, id);
       checkBase(world, id);
+      checkSuperseded(world, id);
       if (node.own.topology.voters.includes(id)) checkCatchUp(world, id);
       const { voters, members } = node.own.topology;
       const others = members.flatMap(({ nodeId }) => (nodeId === id ? [] : nodeId)).join("");
@@ -206,11 +210,29 @@ class Histories {
 function checkStrangers(world: World, id: string): void {
   const { own, store } = world.nodes[id]!;
   const copy = { ...own.topology, epoch: epochOf(own) + 1 };
-  const standing = { mayBeOutdated: store !== "sound", isReachable: () => true };
-  if (judgeTopology(own.topology, { ...copy, clusterId: "other" }, id, standing) === "adopt")
+  const local = { mayBeOutdated: store !== "sound", isReachable: () => true };
+  if (judgeTopology(own.topology, { ...copy, clusterId: "other" }, id, local) === "adopt")
     throw new Error(`${id} adopts the topology of another cluster`);
-  if (store === "sound" && judgeTopology(own.topology, copy, "stranger", standing) === "adopt")
-    throw new Error(`${id} adopts the topology of a copy of its cluster`);
+  const older = { ...own.topology, lineage: { id: "copy", epoch: epochOf(own), lost: [] } };
+  const verdicts = [copy, older].map((one) => judgeTopology(own.topology, one, "stranger", local));
+  if (verdicts.includes("superseded") || (store === "sound" && verdicts.includes("adopt")))
+    throw new Error(`${id} believes a copy of its cluster`);
+}
+
+/** A node whose history has been given up learns that from any member that knows. No other node believes that of itself. */
+function checkSuperseded(world: World, id: string): void {
+  const { own } = world.nodes[id]!;
+  for (const [peer, { own: other }] of running(world).filter(([one]) => areLinked(world, id, one))) {
+    const verdict = verdictOf(world, id, other, peer);
+    if (isAdmitted(own, peer) && isGivenUp(own, other) && verdict !== "adopt" && verdict !== "superseded")
+      throw new Error(`${id} does not notice that its history has been given up`);
+    const isWrong =
+      !isAdmitted(own, peer) ||
+      !dropsLineage(other, own) ||
+      other.ancestors.has(own) ||
+      undoesRecovery(own, other);
+    if (verdict === "superseded" && isWrong) throw new Error(`${id} gives up its history because of ${peer}`);
+  }
 }
 
 /** A follower's change builds on the later of two topologies in one history, and never overrules a leader of another. */
@@ -239,8 +261,8 @@ function checkCatchUp(world: World, voter: string): void {
   for (let round = 0; round < ids.length; round++) {
     for (const [id, { store, record }] of behind) {
       const judge = (offered: Version, sender?: string) => {
-        const standing = { mayBeOutdated: store !== "sound", isReachable };
-        const verdict = judgeTopology(owns.get(id)!.topology, offered.topology, sender, standing);
+        const local = { mayBeOutdated: store !== "sound", isReachable };
+        const verdict = judgeTopology(owns.get(id)!.topology, offered.topology, sender, local);
         if (verdict === "adopt") owns.set(id, offered);
         return verdict;
       };
@@ -259,8 +281,7 @@ function checkSuccession(id: string, before: Version, next: Version): void {
   const [old, now] = [before.topology, next.topology];
   if (before.ancestors.has(next)) throw new Error(`${id} goes back`);
   if (old.fenced.some((storeId) => !now.fenced.includes(storeId))) throw new Error(`${id} lifts a fence`);
-  // The operator may overrule a recovery with another, by declaring the nodes that have it lost.
-  if (dropsRecovery(before, next) && !dropsRecovery(next, before)) throw new Error(`${id} undoes a recovery`);
+  if (undoesRecovery(before, next)) throw new Error(`${id} undoes a recovery`);
   // Nobody knows which epochs an accepted loss has lost, so a node that missed two of them may see one twice.
   if (!next.ancestors.has(before) && !dropsRecovery(next, before)) return;
   const configurations = [
@@ -277,15 +298,38 @@ function checkSuccession(id: string, before: Version, next: Version): void {
       throw new Error(`${id} uses the epoch of a configuration twice (R31)`);
 }
 
+/** The operator may overrule a recovery with another, by declaring the nodes that have it lost. */
+function undoesRecovery(before: Version, next: Version): boolean {
+  return dropsRecovery(before, next) && !dropsRecovery(next, before);
+}
+
+/** Whether only `other` has begun a lineage since the two histories parted, and `own` has fenced nobody meanwhile. */
+function isGivenUp(own: Version, other: Version): boolean {
+  const isFenceKept = own.topology.fenced.every((storeId) => other.topology.fenced.includes(storeId));
+  return isFenceKept && dropsLineage(other, own) && !dropsLineage(own, other);
+}
+
+function dropsLineage(before: Version, next: Version): boolean {
+  return [...before.ancestors].some(
+    (one) => one.topology.lineage?.epoch === epochOf(one) && !next.ancestors.has(one),
+  );
+}
+
 function dropsRecovery(before: Version, next: Version): boolean {
   return [...before.ancestors].some((one) => one.isRecovery && !next.ancestors.has(one));
 }
 
-/** Returns undefined unless the node adopts the topology. It is cut off from all others, which makes it the most trusting. */
+/** The node is cut off from all others, which makes it the most trusting. */
+function verdictOf(world: World, id: string, offered: Version, sender?: string): Verdict {
+  const { own, store } = world.nodes[id]!;
+  const local = { mayBeOutdated: store !== "sound", isReachable: (one: string) => one === id };
+  return judgeTopology(own.topology, offered.topology, sender, local);
+}
+
+/** Returns undefined unless the node adopts the topology. */
 function offer(world: World, id: string, offered: Version, sender?: string): World | undefined {
-  const { own, store, promised } = world.nodes[id]!;
-  const standing = { mayBeOutdated: store !== "sound", isReachable: (one: string) => one === id };
-  if (judgeTopology(own.topology, offered.topology, sender, standing) !== "adopt") return undefined;
+  const { own, promised } = world.nodes[id]!;
+  if (verdictOf(world, id, offered, sender) !== "adopt") return undefined;
   checkSuccession(id, own, offered);
   const isOpen = promised !== undefined && epochOf(promised) > epochOf(offered);
   return changed(world, id, { own: offered, promised: isOpen ? promised : undefined });

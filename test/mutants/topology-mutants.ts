@@ -190,7 +190,7 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
   byTopology(
     "R34",
     "a node adopts the topology of another cluster",
-    patch(JUDGE, "offered.clusterId !== own.clusterId || "),
+    patch(JUDGE, "offered.clusterId !== own.clusterId", "false"),
   ),
   byTopology(
     "R29",
@@ -240,12 +240,12 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
   byTopology(
     "R29",
     "a node believes any node that is no member",
-    patch(JUDGE, "mayBeOutdated || isCutOff", "true"),
+    patch(JUDGE, "mayBeOutdated || isCutOff()", "true"),
   ),
   byTopology(
     "R29",
     "a node never accepts a topology from nodes that joined while it was away",
-    patch(JUDGE, " || isCutOff"),
+    patch(JUDGE, " || isCutOff()"),
   ),
   byTopology(
     "R29",
@@ -272,11 +272,41 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     "only the leader records a topology that the system group lacks",
     patch(JUDGE, "continues(recorded, own) || "),
   ),
-  byTopology("R33", "a record of the old lineage blocks all changes", patch(JUDGE, " || isLeader")),
+  byTopology(
+    "R33",
+    "a record of the old lineage blocks all changes",
+    patch(JUDGE, "(isLeader && ", "(false && "),
+  ),
   byTopology(
     "R33",
     "a follower of the old lineage overwrites the record",
-    patch(JUDGE, "|| isLeader", "|| true"),
+    patch(JUDGE, "(isLeader && ", "(true && "),
+  ),
+  byTopology(
+    "R33",
+    "a leader of the old lineage overwrites the record",
+    patch(JUDGE, " && !supersedes(recorded, own)"),
+  ),
+  byTopology(
+    "R33",
+    "a node does not notice that its lineage was given up",
+    patch(JUDGE, "isFromMember && supersedes", "false && supersedes"),
+  ),
+  byTopology(
+    "R33",
+    "any node can tell another that its lineage was given up",
+    patch(JUDGE, "isFromMember && supersedes", "supersedes"),
+  ),
+  byTopology(
+    "R33",
+    "a node gives up its lineage for an earlier one",
+    patch(JUDGE, "lastRecoveryOf(own) < begin && "),
+  ),
+  byTopology("R33", "a node gives up although it can catch up", patch(JUDGE, " && begin <= own.epoch")),
+  byTopology(
+    "R33",
+    "a node gives up its recovery for a loss that the lost nodes have accepted",
+    patch(JUDGE, " && keepsFences(own, other)"),
   ),
   byTopology(
     "R31",

@@ -94,3 +94,33 @@ describe("a node that cannot reach its voters", () => {
     expect(acceptsFromNewNode({ lineage })).toBe(true);
   });
 });
+
+test.each([false, true])(
+  "a node whose topologies the others have lost, and accepted that, says that it must be replaced (accepting too: %s)",
+  async (accepts) => {
+    for (const peer of peers) peer.crash({ powerCut: false });
+    const copies = peers.map((peer) => peer.copyDirectory());
+    for (const peer of peers) void peer.start();
+    await pass(20_000);
+    for (let i = 0; i < 4; i++)
+      await within(node.services.topology.writer.change(() => [{ kind: "cancelPlan" }]));
+    await pass(1_000);
+    for (const one of cluster.nodes) one.crash({ powerCut: false });
+    for (const [i, peer] of peers.entries()) {
+      peer.wipe();
+      peer.disk.restore(copies[i]!.disk);
+      copies[i]!.restoreIdentity();
+      peer.acceptLoss();
+      void peer.start();
+    }
+    await pass(60_000);
+    if (accepts) node.acceptLoss();
+    void node.start();
+    await pass(60_000);
+    expect(node.waitingFor).toContain("cannot catch up: stop it and replace it");
+    expect(peers.map(({ waitingFor }) => waitingFor)).toEqual(["", ""]);
+    expect(
+      await within(peers[0]!.services.topology.writer.change(() => [{ kind: "cancelPlan" }])),
+    ).toHaveProperty("topology.lineage");
+  },
+);
