@@ -19,7 +19,7 @@ test.each<[string, Scenario]>([
   ],
   [
     "the lost nodes accept a loss",
-    { founders: "abcd", changes: ["move", "accept loss"], recoveries: ["ab"] },
+    { founders: "abcd", changes: ["move", "accept loss", "move"], recoveries: ["ab"] },
   ],
   [
     "both sides recover without the other",
