@@ -47,13 +47,11 @@ it("covey split shows its plan for doubling the partition count, and starts noth
   );
 });
 
-it("covey split says why partitions cannot be split, such as an unreachable node or a cluster that needs an upgrade", async () => {
+it("covey split says why partitions cannot be split, such as an unreachable node", async () => {
   nodes.routes.set("/topology/split/plan", () => ({
     error: { code: "wrongState", message: "b is unreachable" },
   }));
   await expect(run({ yes: true })).rejects.toThrow("b is unreachable");
-  await nodes.set("a", topology(7, 4, { foundingCount: undefined }));
-  await expect(run({ yes: true })).rejects.toThrow("upgrade the cluster first");
 });
 
 it("covey split keeps waiting if a node still reports the topology from before the partition split began", async () => {

@@ -48,6 +48,7 @@ async function start(nodeId: string, secrets: ClusterSecret[]) {
       nodeId,
       startId: startIdOf(1),
       bootCount: 1,
+      storeState: { kind: "trusted", isLossUnrecorded: false },
       secretFingerprints: [],
       recordSecrets: () => undefined,
     },

@@ -74,7 +74,8 @@ describe("a snapshot transfer between replicas", () => {
     await cluster.start();
     const [first, behind] = [cluster.nodes[0]!, cluster.nodes.slice(3)];
     await put(world, first, 1, "first");
-    await world.run(world.nowMs + 1_000);
+    await world.run(world.nowMs + 5_000);
+    expect(behind.map((node) => node.driver.replicaOf(0)!.visibleIndex)).toEqual([2, 2]);
     for (const node of behind) node.crash({ powerCut: false });
     for (let i = 2; i <= 40; i++) await put(world, first, i, `op.${i}`);
     await world.run(world.nowMs + 3_000);
