@@ -1,5 +1,6 @@
 /** Table changes are complete when their responses come (F7). All times are virtual. */
 import { beforeEach, describe, expect, it } from "vitest";
+import { SYSTEM_PARTITION } from "../../../../core/ids.js";
 import { globalIndex, tableRequest } from "../../../support/tables.js";
 import { startCluster } from "../../cluster.js";
 import type { Attempt, SimulatedNode } from "../../node.js";
@@ -136,7 +137,9 @@ describe("CreateTable and DeleteTable with a node that does not respond", () => 
 
   it("stop waiting for a frozen node in time to respond before the request's deadline", async () => {
     await create("First");
-    n3.clock.pauseUntil(world.nowMs + 1_000);
+    // No change can be made in time if the frozen node leads the system group.
+    const frozen = n3.driver.replicaOf(SYSTEM_PARTITION)!.consensus.isLeading ? n2 : n3;
+    frozen.clock.pauseUntil(world.nowMs + 1_000);
     const context = { timeoutMs: 200 };
     expect(await send(n1, "CreateTable", tableRequest(TableName, "pk:S"), context)).toBeTypeOf("object");
     expect(tookMs).toBeLessThan(200);
