@@ -3,9 +3,8 @@
  * `test/end-to-end/operations/budgets.test.ts` checks this, and prints today's counts. Its load differs from the benchmark's: batches
  * are smaller, and its unoptimized code allocates about half as much again.
  *
- * A busy machine counts up to a tenth more, because more timers fire in each round. So the budgets lie about a sixth above the
- * counts of a quiet machine, and a half for frames and syncs. Lower a budget with each gain, and try it beside a few busy loops.
- * Raise one only for a reason that the commit states.
+ * A slow machine counts more, because more timers fire in each round. So the budgets lie about a sixth above the counts of a
+ * fast one, and a half for frames and syncs. Lower a budget with each gain, and raise one only for a reason that the commit states.
  */
 import type { Traffic } from "./cluster/traffic.js";
 import type { OperationName } from "./load/operations.js";

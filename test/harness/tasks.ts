@@ -64,7 +64,10 @@ export function gateRealTasks(): Task[] {
       "cluster",
     ),
   );
-  return [...byFolder, ...each(filesOf("end-to-end"), "cluster")].map(inTier("gate"));
+  const endToEnd = filesOf("end-to-end").flatMap((file) =>
+    each([file], file.endsWith("/budgets.test.ts") ? "alone" : "cluster"),
+  );
+  return [...byFolder, ...endToEnd].map(inTier("gate"));
 }
 
 export function gateTasks(): Task[] {

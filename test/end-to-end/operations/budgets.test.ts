@@ -1,9 +1,10 @@
 /**
- * Holds what an operation sends, writes and allocates on three nodes to `bench/budgets.ts`. Three things make these counts
+ * Holds what an operation sends, writes and allocates on three nodes to `bench/budgets.ts`. Four things make these counts
  * nearly the same on every machine:
  *
  * - Requests come in waves. A node is stopped while its wave is sent, so it finds all of them in one turn.
  * - V8's optimizing compilers are off, because they remove allocations at unpredictable times.
+ * - The gate runs nothing beside it. A node that waits for a core ends its turns early, and so sends smaller batches.
  * - Each count is the least of several rounds, because timers and background work only add to it.
  */
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
@@ -14,9 +15,9 @@ import { HttpSession } from "../../../bench/load/http-session.js";
 
 const NODES = 3;
 const WAVE_REQUESTS = 16;
-const WAVES = 24;
+const WAVES = 12;
 /** Rounds go on until the budget is met, because a busy machine disturbs many of them. */
-const [ROUNDS_MIN, ROUNDS_MAX] = [3, 20];
+const [ROUNDS_MIN, ROUNDS_MAX] = [6, 40];
 /** The cache holds the first number of items several times, and a small part of the second. */
 const [CACHED_ITEMS, ITEMS] = [200, 5_000];
 

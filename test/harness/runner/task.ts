@@ -13,7 +13,7 @@ export interface Task {
   /**
    * - `cpu`: it waits for no real timer, so it runs at a low priority in the time that the others leave.
    * - `cluster`: it has real timers or processes, so it starts only if there is CPU for it.
-   * - `alone`: it judges pauses or needs every core, so nothing runs beside it.
+   * - `alone`: it judges pauses or batch sizes, or needs every core, so nothing runs beside it.
    */
   readonly load: "cpu" | "cluster" | "alone";
   readonly environment?: Readonly<Record<string, string>>;
