@@ -64,6 +64,7 @@ import type { Draft } from "./draft.js";
 import { bytesOfEffects } from "./entry-size.js";
 import { keysOfItemWrite, rowsOfItemWrite } from "./item-rows.js";
 import { evaluateItemWrite, tableNotFound } from "./item-write.js";
+import { isForeign } from "./own-rows.js";
 import { applyPrepared } from "./prepared-write.js";
 import { areRelated } from "../../core/partition-map.js";
 
@@ -119,6 +120,8 @@ export class TransactionWrite {
     const record = this.#record;
     // Only the decider stores the commit, but both halves keep it when the decider splits (L5).
     if (record?.kind === "committed") return resultOnly(committedResult(record, hash));
+    // Do not mistake the parent's prepare for a duplicate of this one. Wait for the recovery job to drop it.
+    if (record !== undefined && this.#isInherited(record)) return TOO_EARLY;
     if (isDecider) {
       const refusal = this.#draft.get(refusalKey(operationId));
       reached("a prepare finds that its retry was refused", refusal !== undefined);
@@ -178,6 +181,7 @@ export class TransactionWrite {
       return resultOnly(committedResult(record, hash));
     const isNamed =
       record?.kind === "prepared" &&
+      !this.#isInherited(record) &&
       sameAttempt(record.attempt, attempt) &&
       places.some(({ partition, index }) => partition === record.decider && index === record.index);
     reached("a decision comes after its attempt was canceled", !isNamed);
@@ -208,6 +212,7 @@ export class TransactionWrite {
     const record = this.#record;
     if (record?.kind !== "prepared" || !sameAttempt(record.attempt, attempt))
       return resultOnly({ kind: "finished" });
+    if (this.#isInherited(record)) return logged(this.#dropped(record), { kind: "finished" });
     reached("a finish drops a prepare that the decision does not name", index !== record.index);
     const left = index === record.index ? this.#apply(record, second, this.#inputs.finishBytesMax) : "done";
     if (left === "tooEarly") return TOO_EARLY;
@@ -239,6 +244,15 @@ export class TransactionWrite {
     const effects: Effect[] = record === undefined ? [] : [...this.#dropped(record)];
     effects.push({ key: refusalKey(operationId), value: encodeDated(timeMs, reasons) });
     return logged(effects, { kind: "refused", reasons });
+  }
+
+  /**
+   * Whether the prepare is the parent's, and so must never be applied here. A node of release 0.2.0 leaves such copies when it
+   * forks a child again after an unsafe recovery (ADR 0040). Remove this together with cluster version 2.
+   */
+  #isInherited({ items }: PreparedRecord): boolean {
+    const { range } = this.#context;
+    return range.depth > 0 && items.some(({ key }) => isForeign(key, range));
   }
 
   #tableRecordOf(itemKey: Uint8Array): Uint8Array | undefined {

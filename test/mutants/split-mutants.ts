@@ -164,6 +164,15 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     "L19",
+    "a child that is forked again takes its parent's prepares for its own",
+    patch(
+      "database/replica/transaction-participant.ts",
+      "return range.depth > 0 &&",
+      "return range.depth < 0 &&",
+    ),
+  ),
+  mutant(
+    "L19",
     "a recovery does not name a child that the topology lacks",
     patch("cluster/topology/recovery-view.ts", ", ...unrecorded]", "]"),
   ),
