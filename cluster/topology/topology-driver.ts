@@ -184,6 +184,10 @@ export class TopologyDriver {
     return this.#applier.topology;
   }
 
+  isReachable(nodeId: NodeId): boolean {
+    return nodeId === this.self || this.#options.transport.isLinked(nodeId);
+  }
+
   /** Empty unless the cluster has given up this node's history. */
   get notReadyReason(): string {
     if (this.#supersededAt <= lastRecoveryOf(this.topology)) return "";
@@ -192,12 +196,10 @@ export class TopologyDriver {
 
   /** The node that currently executes moves, as far as this node knows. Undefined if no voter is reachable. */
   get onDuty(): NodeId | undefined {
-    const { self, replication, transport } = this.#options;
-    const isThere = (nodeId: NodeId): boolean => nodeId === self || transport.isLinked(nodeId);
-    const leader = replication.leaderOf(SYSTEM_PARTITION);
+    const leader = this.#options.replication.leaderOf(SYSTEM_PARTITION);
     const { voters } = this.topology;
-    if (leader !== undefined && voters.includes(leader) && isThere(leader)) return leader;
-    return voters.find(isThere);
+    if (leader !== undefined && voters.includes(leader) && this.isReachable(leader)) return leader;
+    return voters.find((nodeId) => this.isReachable(nodeId));
   }
 
   /** The highest epoch this node has seen, whether active, pending, or in its copy of the system group. */
@@ -287,11 +289,11 @@ export class TopologyDriver {
 
   /** Returns the context needed to plan an operator's request. */
   context(): Omit<TopologyRequestContext, "bytesOf"> {
-    const { self, transport, clock, joining, runningAs } = this.#options;
+    const { clock, joining, runningAs } = this.#options;
     return {
       runningAs,
       isDead: joining.isDead,
-      isReachable: (nodeId) => nodeId === self || transport.isLinked(nodeId),
+      isReachable: (nodeId) => this.isReachable(nodeId),
       newcomers: this.#joinRequests.newcomers.list(clock.monotonicMs()),
     };
   }
@@ -383,7 +385,10 @@ export class TopologyDriver {
   #offer(offered: Topology, sender?: NodeId): void {
     const { mayBeOutdated, log } = this.#options;
     const own = this.#applier.newest;
-    const local = { mayBeOutdated: mayBeOutdated(), isReachable: this.context().isReachable };
+    const local = {
+      mayBeOutdated: mayBeOutdated(),
+      isReachable: (nodeId: NodeId) => this.isReachable(nodeId),
+    };
     switch (judgeTopology(own, offered, sender, local)) {
       case "adopt":
         return this.#applier.adopt(offered);
@@ -392,8 +397,12 @@ export class TopologyDriver {
       case "ignore":
         return;
       case "superseded":
-        this.#supersededAt = Math.max(this.#supersededAt, lastRecoveryOf(offered));
-        return;
+        if (lastRecoveryOf(offered) <= this.#supersededAt) return;
+        this.#supersededAt = lastRecoveryOf(offered);
+        return log(
+          { recoveryEpoch: this.#supersededAt, peer: sender },
+          "the cluster has given up this node's history: stop it and replace it",
+        );
       case "diverged":
         if (sender !== undefined) this.#send(sender, { kind: "document", topology: this.topology });
         if (offered.epoch <= this.#divergedEpoch) return;

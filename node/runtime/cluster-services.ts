@@ -159,7 +159,7 @@ export class ClusterServices {
       logger: options.logger,
       topology: () => this.topology.topology,
       withoutMajority: () => this.topology.withoutMajority(),
-      isReachable: (nodeId) => this.topology.context().isReachable(nodeId),
+      isReachable: (nodeId) => this.topology.isReachable(nodeId),
       isDraining: () => this.members.isLeaving(options.directory.nodeId),
     });
     this.recovery = new Recovery({

@@ -9,13 +9,16 @@ import type { SimulatedNode } from "../../simulator/node.js";
 let cluster: SimulatedCluster;
 let node: SimulatedNode;
 let peers: SimulatedNode[];
+let logged: string[];
 
 const within = <T>(work: Promise<T>): Promise<T> => cluster.world.within(240_000, work);
 const pass = (ms: number): Promise<void> => cluster.world.run(cluster.world.nowMs + ms);
 const settle = (): Promise<void> => within(cluster.until("the cluster settles", () => cluster.isSettled));
 
 beforeEach(async () => {
-  cluster = await startCluster({ nodeCount: 3, partitionCount: 1, replicationFactor: 1 });
+  logged = [];
+  const log = (line: string): void => void logged.push(line);
+  cluster = await startCluster({ nodeCount: 3, partitionCount: 1, replicationFactor: 1, log });
   node = cluster.nodes.find(({ nodeId }) => cluster.newest.partitions[0]!.replicas.includes(nodeId))!;
   peers = cluster.nodes.filter((other) => other !== node);
 });
@@ -53,15 +56,10 @@ test("a node catches up although all of its peers were replaced while it was dow
 test("a node catches up even if it notices late that its old peers are gone", async () => {
   await replacePeersWhileNodeIsDown();
   const { epoch } = cluster.newest;
-  const contextOf = TopologyDriver.prototype.context;
-  const context = vi.spyOn(TopologyDriver.prototype, "context").mockImplementation(function (
-    this: TopologyDriver,
-  ) {
-    return { ...contextOf.call(this), isReachable: () => true };
-  });
+  const isReachable = vi.spyOn(TopologyDriver.prototype, "isReachable").mockReturnValue(true);
   void node.start();
   await pass(30_000);
-  context.mockRestore();
+  isReachable.mockRestore();
   expect(node.topology.epoch).toBeLessThan(epoch);
   await settle();
 });
@@ -118,6 +116,7 @@ test.each([false, true])(
     void node.start();
     await pass(60_000);
     expect(node.waitingFor).toContain("cannot catch up: stop it and replace it");
+    expect(logged.filter((line) => line.includes("has given up this node's history"))).toHaveLength(1);
     expect(peers.map(({ waitingFor }) => waitingFor)).toEqual(["", ""]);
     expect(
       await within(peers[0]!.services.topology.writer.change(() => [{ kind: "cancelPlan" }])),

@@ -70,8 +70,7 @@ describe("a cluster that is too large to link every node to every other (S19)", 
       .filter((node) => node !== muted && !neighbors(muted).has(node.nodeId))
       .map(({ services }) => services);
     cluster.gossipNetwork.muted.add(muted.name);
-    const seemsDead = () =>
-      [one!, other!].every(({ topology }) => !topology.context().isReachable(muted.nodeId));
+    const seemsDead = () => [one!, other!].every(({ topology }) => !topology.isReachable(muted.nodeId));
     await cluster.step(cluster.until("gossip declares it dead", seemsDead));
     const removal = one!.admin.commit(
       { change: "removeDead", node: muted.name },
