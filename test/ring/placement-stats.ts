@@ -117,7 +117,7 @@ function over(moved: number, ideal: number): number {
   return moved === 0 ? 0 : moved / ideal;
 }
 
-/** Renders the ADR's table in Markdown, with the worst case over the other dimensions for each cluster size. */
+/** Renders the table that ADR 0004 cites. */
 export function statsTable(): string {
   const rows = [3, 4, 5, 6, 10, 30, 50, 100].flatMap((nodes) =>
     [64, 256, 1024].map((partitionCount) => {
@@ -140,8 +140,14 @@ export function statsTable(): string {
     }),
   );
   return [
+    "The worst result over 1, 2, 3 and 5 zones and 2, 3 and 5 replicas, for Q partitions.",
+    "load / bound: the largest load over the bound of ADR 0004.",
+    "moves / ideal: what moves when one node joins, and when it leaves again, over the change of the shares.",
+    "firsts: the same for first positions.",
+    "",
     "| nodes | Q | load / bound | join: moves / ideal | leave: moves / ideal | firsts / share | firsts moved / ideal |",
     "| --- | --- | --- | --- | --- | --- | --- |",
     ...rows,
+    "",
   ].join("\n");
 }
