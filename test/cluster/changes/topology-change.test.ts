@@ -59,6 +59,19 @@ describe("membership changes", () => {
     expect(codeOf(replaced, { kind: "replace", nodeId: "d", member: again, fence: true })).toBe("wrongState");
   });
 
+  test("a replacement that dies before it has finished can be replaced under the same name (R32)", () => {
+    const replace = (nodeId: string, successor: string) =>
+      ({
+        kind: "replace",
+        nodeId,
+        member: describeMember(successor, { name: "name-d" }),
+        fence: true,
+      }) as const;
+    const twice = changed(topology, replace("d", "d2"), replace("d2", "d3"));
+    expect(memberOf(twice, "d3")).toMatchObject({ state: "joining", replaces: "d2" });
+    expect(twice.fenced).toEqual(["store-d", "store-d2"]);
+  });
+
   test("a joining member can replace another only while it has no partitions", () => {
     const joined = changed(topology, { kind: "join", member: describeMember("e") });
     const replace = { kind: "replace", nodeId: "a", member: describeMember("e"), fence: false } as const;

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from "vitest";
+import { encodeOpenEntry } from "../../../replication/consensus/entry.js";
 import { done, Leader, results } from "./lone-leader.js";
 
 describe("a write at the leader", () => {
@@ -190,6 +191,22 @@ describe("a leader that loses leadership (R6, R10)", () => {
     other.add("x");
     await other.finish();
     expect(other.loadedKeys).toBe(loaded + 1);
+  });
+
+  it("forgets its uncommitted writes once another leader has replaced them with a shorter log", async () => {
+    const leader = new Leader();
+    await leader.open();
+    for (let i = 0; i < 3; i++) leader.add("x");
+    await leader.turn();
+    const [previousBallot, ballot] = [leader.consensus.lastBallot, { round: 9, nodeId: "z", boot: 1 }];
+    const entries = [{ index: 2, ballot, bytes: encodeOpenEntry(previousBallot) }];
+    const log = { previousIndex: 1, previousBallot, entries, commitIndex: 1, matchedEverywhere: 0 };
+    leader.consensus.receive("z", { kind: "accept", partition: 0, epoch: 1, ballot, ...log }, 0);
+    await leader.turn();
+    await leader.open();
+    const ends = leader.add("x");
+    await leader.finish();
+    expect(results(ends)).toEqual(done(null));
   });
 
   it("queues a new write instead of evaluating it on uncommitted entries, and can redirect it", async () => {
