@@ -59,6 +59,7 @@ import type { ChangeServices } from "./replica/apply-change.js";
 import { readChangePage, readClockState, readItemPage } from "./replica/archive-read.js";
 import { bulkPutWrite } from "./replica/bulk-put-write.js";
 import { ChangeRows, markWrite } from "./replica/change-rows.js";
+import { DiskBound, type FullNodeOf } from "./replica/disk-bound.js";
 import { Draft } from "./replica/draft.js";
 import { feedWrite, fenceWrite } from "./replica/feed-write.js";
 import { backfillWrite } from "./replica/backfill-write.js";
@@ -112,6 +113,8 @@ export interface MachineDependencies {
    * deliveries are never confirmed.
    */
   readonly outboxes?: Pick<FeedDriver, "fullness" | "delivery" | "drain">;
+  /** If absent, every disk has room. */
+  readonly fullNodeOf?: FullNodeOf;
   /** Returns this node's replica of a partition. If absent, no partition can be sealed. */
   readonly replicaOf?: SplitWritesOptions["replicaOf"];
   /** Shared with this node's database. By default, cluster time is the time on `clock`. */
@@ -145,6 +148,7 @@ class DatabaseMachine implements PartitionMachine {
     vectors,
     clock,
     outboxes,
+    fullNodeOf = () => undefined,
     replicaOf = () => undefined,
     changeRows,
     onItem,
@@ -163,9 +167,14 @@ class DatabaseMachine implements PartitionMachine {
       replicaOf,
       drain: (partition) => outboxes?.drain(partition) ?? true,
     });
+    const outboxBound = outboxes && new OutboxBound(outboxes, { ...DEFAULT_CONFIG, ...config });
+    const diskBound = new DiskBound(fullNodeOf);
     this.#services = {
       tables,
-      outboxBound: outboxes && new OutboxBound(outboxes, { ...DEFAULT_CONFIG, ...config }),
+      outboxBound,
+      diskBound,
+      mustPause: (itemKey, effects) =>
+        diskBound.isFull(itemKey, effects) || outboxBound?.isHalfFull(itemKey, effects) === true,
       changeRows: changeRows ?? new ChangeRows(() => clock.wallMs()),
       onItem,
       finishBytesMax: finishBytesMax ?? FINISH_BYTES_MAX,
@@ -201,7 +210,7 @@ class DatabaseMachine implements PartitionMachine {
       case "adopt":
         return adoptWrite(command, this.#tables);
       case "backfill":
-        return backfillWrite(command, this.#tables, this.#services.outboxBound);
+        return backfillWrite(command, this.#tables, this.#services.mustPause);
       case "load":
         return loadWrite(command, this.#tables, this.#services);
       case "bulkPut":

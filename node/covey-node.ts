@@ -11,7 +11,9 @@ import type { DataDirectory } from "../storage/directory/data-directory.js";
 import { DiskHeartbeat } from "../storage/directory/disk-heartbeat.js";
 import { StoreCorruptError, StoreFailedError } from "../storage/errors.js";
 import { membersWithoutStore } from "./composition/backup-admin.js";
+import { DiskReserve } from "./composition/disk-reserve.js";
 import { DiskWatch } from "./composition/disk-watch.js";
+import { diskUsage } from "./composition/node-load.js";
 import { registerClusterMetrics, registerNodeMetrics } from "./composition/node-metrics.js";
 import { createMonitor } from "./composition/node-monitor.js";
 import { NodeStatus } from "./composition/node-status.js";
@@ -75,6 +77,7 @@ class CoveyNode implements RunningNode {
   readonly #storeQueries: StoreQueryClient;
   readonly #disk: DiskWatch;
   #heartbeat: DiskHeartbeat | undefined;
+  #reserve: DiskReserve | undefined;
   #monitor: ClusterMonitor | undefined;
   /** Cleanups for the started parts, in start order. */
   readonly #cleanups: (() => Promise<void>)[] = [];
@@ -130,6 +133,7 @@ class CoveyNode implements RunningNode {
         stats: () => storeFiles.stats(),
       },
       silentMs: () => this.#disk.silentMs,
+      isDiskFull: () => this.#reserve?.isFull === true,
     });
     const status = new NodeStatus({
       nodeId: directory.nodeId,
@@ -212,10 +216,11 @@ class CoveyNode implements RunningNode {
     }
   }
 
-  /** Starts the monitor and the cluster's metrics. Resolves to a function that stops the monitor. */
+  /** Starts the monitor, the disk's reserve and the cluster's metrics. Resolves to a function that stops the first two. */
   async #watchCluster(services: ClusterServices): Promise<() => void> {
     const runtime = this.#runtime;
     const { clock, scheduler } = this.#context;
+    const reserve = (this.#reserve = this.#reserveOf(services));
     const work = new WorkMeter({
       monotonicMs: () => clock.monotonicMs(),
       scheduler,
@@ -231,12 +236,33 @@ class CoveyNode implements RunningNode {
       members: () => runtime.members(),
       waitingFor: () => runtime.waitingFor(),
       isDiskStalled: () => this.#disk.stalled,
+      isDiskFull: () => reserve.isFull,
     });
     monitor.start();
     this.#monitor = monitor;
     registerClusterMetrics(this.#metrics.registry, services, runtime.network, clock);
     registerStepMetrics(this.#metrics.registry, scheduler, () => work.report());
-    return () => monitor.stop();
+    const stopReserve = reserve.start();
+    return () => {
+      stopReserve();
+      monitor.stop();
+    };
+  }
+
+  #reserveOf(services: ClusterServices): DiskReserve {
+    const { clock, logger, config, directory } = this.#context;
+    const { replication } = services;
+    return new DiskReserve({
+      clock,
+      logger,
+      bytes: config.diskReserveBytes,
+      usage: () => diskUsage(directory.path),
+      largestReplicaBytes: async () => {
+        const sizes = Array.from(replication.replicas(), ({ partition }) => replication.bytesOf(partition));
+        return Math.max(0, ...(await Promise.all(sizes)));
+      },
+      onChange: (isFull) => services.announceDisk(isFull),
+    });
   }
 
   /** Ends the process by throwing `error` as an uncaught exception. */

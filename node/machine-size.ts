@@ -41,7 +41,7 @@ function lowest(machine: number, limits: readonly number[]): number {
 }
 
 /** Returns the directories of this process's group and of those above it. `controller` is "" for cgroup v2. */
-function groupsOf(controller: string, read: ReadText): string[] {
+export function groupsOf(controller: string, read: ReadText): string[] {
   for (const line of read("/proc/self/cgroup").split("\n")) {
     const [, controllers, path] = /^\d+:([^:]*):(.*)$/.exec(line) ?? [];
     if (controllers?.split(",").includes(controller) !== true) continue;

@@ -1,4 +1,4 @@
-/** Finds the nodes that are far busier than the others, and says why. */
+/** Finds the nodes that lack CPU time, or are far busier than the others, and says why. */
 import { sum } from "../../core/lists.js";
 import { weightOf } from "../../node/admin/api/busy-replicas.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
@@ -13,6 +13,13 @@ const FAR_IF_HOT = 1.5;
 const EXCESS_MIN = { cpu: 0.15, requests: 10, weight: 0.01 };
 /** A node is busy while it starts and catches up. */
 const UPTIME_MS_MIN = 30_000;
+const SHORTAGE_MAX = 0.25;
+/** A throttled thread also waits, so the more exact causes come first. */
+const SHORTAGES = [
+  ["throttled", "its CPU limit stops it", "Raise or remove the CPU limit of its container or unit."],
+  ["stolen", "the hypervisor takes its cores away", "Move it to a machine with dedicated cores."],
+  ["waiting", "it waits for a core", "Move other programs off its machine, or add cores."],
+] as const;
 
 type ClusterNode = RouteOutput<"nodes">["nodes"][number];
 export type Reachable = ClusterNode & {
@@ -20,6 +27,23 @@ export type Reachable = ClusterNode & {
 };
 
 export function loadTroubles(up: readonly Reachable[]): Trouble[] {
+  return [...up.flatMap(shortageTroubles), ...unevenTroubles(up)];
+}
+
+function shortageTroubles({ name, details: { cpuShortage, uptimeMs } }: Reachable): Trouble[] {
+  if (cpuShortage === undefined || uptimeMs < UPTIME_MS_MIN) return [];
+  const found = SHORTAGES.find(([cause]) => cpuShortage[cause] > SHORTAGE_MAX);
+  if (found === undefined) return [];
+  const [cause, what, advice] = found;
+  return [
+    warning(
+      `${name} is short of CPU: ${what} for ${formatPercent(cpuShortage[cause])} of the time.`,
+      `${advice} ${runbook("ShortOfCpu")}`,
+    ),
+  ];
+}
+
+function unevenTroubles(up: readonly Reachable[]): Trouble[] {
   const nodes = up.filter(({ draining }) => !draining);
   const medianOf = (stat: keyof typeof EXCESS_MIN): number =>
     nodes.map((node) => statsOf(node)[stat]).sort((a, b) => a - b)[(nodes.length - 1) >> 1] ?? 0;

@@ -24,6 +24,7 @@ import type { AdoptedDerivedData } from "./derived-list.js";
 import { checkEntrySize } from "./entry-size.js";
 import { placeRows, type DerivedIndex } from "./index-kinds.js";
 import { rowEffects, type IndexedItem } from "./index-row.js";
+import type { DiskBound } from "./disk-bound.js";
 import type { ItemRows } from "./item-rows.js";
 import { localIndexChanges } from "./local-indexes.js";
 import type { OutboxBound } from "./outbox-bound.js";
@@ -33,9 +34,14 @@ import { firstVersion, nextVersion, versionEffects } from "./versions.js";
 const COLLECTION_BYTES_MAX = 10 * 1024 ** 3;
 const COLLECTION_VALUE_BYTES = 6;
 
+/** Whether background work must wait with these effects. It leaves half of the outbox to clients (X8), and fills no disk (S31). */
+export type MustPause = (itemKey: Uint8Array, effects: readonly Effect[]) => boolean;
+
 /** The parts of the node that a change consults. */
 export interface ChangeServices {
   readonly outboxBound: OutboxBound | undefined;
+  readonly diskBound: DiskBound;
+  readonly mustPause: MustPause;
   readonly changeRows: ChangeRows;
   /** Sees each item that is about to be stored. */
   readonly onItem?: ((table: TableDefinition, itemKey: Uint8Array, image: ItemImage) => void) | undefined;
@@ -106,7 +112,7 @@ export function collectionBytesOf({ table, rows: { collection } }: ChangeInputs)
 
 /**
  * Returns "tooEarly" if this node does not know the time yet. Throws CoveyError if this node cannot encrypt the rows, or if
- * the change is not decided and the collection, the outbox or the log entry would become too large.
+ * the change is not decided and a disk is almost full, or the collection, the outbox or the log entry would become too large.
  */
 export function applyChange(change: ItemChange, inputs: ChangeInputs): AppliedChange | "tooEarly" {
   const { table, itemKey, rows, context, derived, role, services } = inputs;
@@ -141,6 +147,9 @@ export function applyChange(change: ItemChange, inputs: ChangeInputs): AppliedCh
       indexUnits.push(...fedUnits);
     }
   }
+
+  if (!role.isDecided && after !== undefined && sizeOf(after) >= sizeOf(before))
+    services.diskBound.check(table, itemKey, effects);
 
   const adopted = derived?.adopts && withDerivedList(statistics, derived.adopts);
   const deletedAt = after === undefined ? context.position.index : undefined;

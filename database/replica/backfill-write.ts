@@ -25,7 +25,7 @@ import type { TableDefinition } from "../tables/table-definition.js";
 import { Draft } from "./draft.js";
 import { placeRows, type DerivedIndex } from "./index-kinds.js";
 import type { IndexedItem } from "./index-row.js";
-import type { OutboxBound } from "./outbox-bound.js";
+import type { MustPause } from "./apply-change.js";
 import { firstVersion, versionEffects } from "./versions.js";
 
 /**
@@ -37,7 +37,7 @@ const ENTRY_BYTES_MAX = 256 * 1024;
 export function backfillWrite(
   command: BackfillCommand,
   tables: TableLookup,
-  outboxBound: OutboxBound | undefined,
+  mustPause: MustPause,
 ): WriteCommand {
   const { tableId, derivedId, items } = command;
   const keys = [statisticsKey(tableId), backfillKey(tableId, derivedId), ...items.map(({ key }) => key)];
@@ -56,7 +56,7 @@ export function backfillWrite(
       const target = derived?.fed.indexes.find(({ index }) => index.id === derivedId);
       if (target === undefined || derived?.adopts !== undefined) return resultOnly({ kind: "notAdopted" });
       return (
-        unlessUnreadable(() => evaluateBackfill(command, loaded, position, table, target, outboxBound)) ?? {
+        unlessUnreadable(() => evaluateBackfill(command, loaded, position, table, target, mustPause)) ?? {
           kind: "tooEarly",
         }
       );
@@ -70,7 +70,7 @@ function evaluateBackfill(
   position: Position,
   table: TableDefinition,
   { kind, index }: DerivedIndex,
-  outboxBound: OutboxBound | undefined,
+  mustPause: MustPause,
 ): Evaluation {
   const global = versionsWithId(derivedId, table);
   const { lastKey, completeAt } = decodeBackfillProgress(loaded.get(backfillKey(tableId, derivedId)));
@@ -91,7 +91,7 @@ function evaluateBackfill(
     if (seen !== undefined && (row === undefined || compareBytes(row.key, seen) !== 0))
       rows.push({ key: seen });
     const made = global ? firstVersionRows(global, key, loaded, position) : placeRows(kind, position, rows);
-    if (outboxBound?.isHalfFull(key, made) === true) break;
+    if (mustPause(key, made)) break;
     effects.push(...made);
     bytes += expandedLengthOf(stored);
     for (const effect of made) bytes += effect.key.length + (effect.value?.length ?? 0);

@@ -125,8 +125,7 @@ class Entry {
     if (evaluation.kind === "tooEarly" || (evaluation.kind === "result" && evaluation.isTransient === true))
       return undefined;
     const effects = evaluation.kind === "write" ? evaluation.effects : [];
-    // Like a backfill, a bulk load leaves half of the outbox to clients (X8).
-    if (this.#services.outboxBound?.isHalfFull(put.key, effects) === true) return undefined;
+    if (this.#services.mustPause(put.key, effects)) return undefined;
     this.#draft.add(effects);
     this.#bytes += bytesOfEffects(effects) + expandedLengthOf(rows.item);
     const result = decodeWriteResult(evaluation.result);

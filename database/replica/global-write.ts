@@ -158,8 +158,7 @@ function merge({ rows, source }: MergeCommand, entry: Entry): GlobalResult | und
       ? withoutLargeIndexRows(applied.effects, inputs.table)
       : applied.effects;
     bytes += bytesOfEffects(effects);
-    // Like a load, a merge leaves half of the outbox to clients (X8).
-    if (services.outboxBound?.isHalfFull(row.key, effects) === true) skipped.push(number);
+    if (services.mustPause(row.key, effects)) skipped.push(number);
     else {
       draft.add(effects);
       conflicts += Number(conflict);

@@ -62,8 +62,7 @@ export function loadWrite(command: LoadCommand, tables: TableLookup, services: C
       for (; count < puts.length && bytes < ENTRY_BYTES_MAX; count++) {
         const effects = effectsOf(puts[count]!, count, table, draft, context, services);
         if (effects === undefined) return TOO_EARLY;
-        // Like a backfill, a load leaves half of the outbox to clients (X8).
-        if (services.outboxBound?.isHalfFull(puts[count]!.key, effects) === true) break;
+        if (services.mustPause(puts[count]!.key, effects)) break;
         draft.add(effects);
         bytes += bytesOfEffects(effects);
       }

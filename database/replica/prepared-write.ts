@@ -98,7 +98,8 @@ function indexRowWrite(
     derivedId: indexId,
     items: [{ key }],
   } as const;
-  const backfill = backfillWrite(command, tables, undefined);
+  // The transaction has committed, so no limit may hold this up.
+  const backfill = backfillWrite(command, tables, () => false);
   return backfill.evaluate({ ...context, values: backfill.keys.map((row) => draft.get(row)) });
 }
 

@@ -28,7 +28,7 @@ const AGE_SECONDS_MAX = 2 ** 31;
 
 const FLAG_FORMATTED = 1;
 const FLAG_DRAINING = 2;
-const FLAG_DEGRADED = 4;
+const FLAG_DISK_FULL = 4;
 
 /** Tags for encoding a `host:port` address. Most addresses have the same host as the gossip address. */
 const ADDRESS_NONE = 0;
@@ -69,7 +69,7 @@ export function encodeRecord(record: MemberRecord, key?: NodeKey): Uint8Array {
   writer.varint(
     (status.formatted ? FLAG_FORMATTED : 0) |
       (status.draining ? FLAG_DRAINING : 0) |
-      (status.degraded ? FLAG_DEGRADED : 0),
+      (status.diskFull ? FLAG_DISK_FULL : 0),
   );
   writer.id(status.clusterId);
   writer.varint(status.epoch);
@@ -111,7 +111,7 @@ function decodeRecord(bytes: Uint8Array): MemberRecord {
     systemVersion: reader.varint(Number.MAX_SAFE_INTEGER),
     expect: reader.varint(0xffff),
     draining: (flags & FLAG_DRAINING) !== 0,
-    degraded: (flags & FLAG_DEGRADED) !== 0,
+    diskFull: (flags & FLAG_DISK_FULL) !== 0,
   };
   const grpcAddress = readAddress(reader, host);
   const httpAddress = readAddress(reader, host);

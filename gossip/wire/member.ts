@@ -38,11 +38,8 @@ export interface MemberStatus {
   readonly expect: number;
   /** The node is shutting down or leaving and should not be given new work. */
   readonly draining: boolean;
-  /**
-   * The node is reachable, but its disk or event loop is too slow for it to lead (R21), or it cannot reach a quorum
-   * (R13).
-   */
-  readonly degraded: boolean;
+  /** The node's disk is almost full, so its partitions take no more data (S31). Release 0.2 passes it on, and ignores it. */
+  readonly diskFull: boolean;
 }
 
 /**
@@ -100,7 +97,7 @@ export const STATUS_NONE: MemberStatus = Object.freeze({
   systemVersion: 0,
   expect: 0,
   draining: false,
-  degraded: false,
+  diskFull: false,
 });
 
 /** In ascending order of precedence within one incarnation. */

@@ -5,12 +5,10 @@
 import { statfs } from "node:fs/promises";
 import type { RouteOutput } from "../admin/api/routes.js";
 import type { NodeConfig } from "../config/settings.js";
+import { TICK_MS } from "../cpu-shortage.js";
 import { coresAllowed, kernelText } from "../machine-size.js";
 import type { RequestTotals } from "../metrics/request-metrics.js";
 import type { ClusterServices } from "../runtime/cluster-services.js";
-
-/** Unit of the CPU times in /proc. It is the same on all systems that Node.js supports. */
-const TICK_MS = 10;
 
 export class NodeLoad {
   readonly #config: NodeConfig;

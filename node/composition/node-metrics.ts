@@ -2,6 +2,7 @@
 import type { Registry } from "prom-client";
 import { sharedResult } from "../../core/async/single-flight.js";
 import type { Clock } from "../../core/clock.js";
+import { cpuShortageMs } from "../cpu-shortage.js";
 import type { ClusterServices } from "../runtime/cluster-services.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
 import { registerBackgroundMetrics } from "../metrics/background-metrics.js";
@@ -36,6 +37,11 @@ export function registerNodeMetrics(registry: Registry, parts: NodeMetricsParts)
   ]);
   gauge("covey_ready", "1 while the node is ready (see /readyz), else 0.", () => (isReady() ? 1 : 0));
   gauge("covey_insecure", "1 if the setting `insecure` is on, else 0.", () => (parts.isInsecure ? 1 : 0));
+  metricsOf(registry, "counter")(
+    "covey_cpu_shortage_seconds_total",
+    "Time in which the node had work but no core: `waiting` for one, `throttled` by a CPU quota, or `stolen` by the hypervisor.",
+    () => Object.entries(cpuShortageMs()).map(([cause, ms]) => ({ labels: { cause }, value: ms / 1_000 })),
+  );
   registerStorageMetrics(registry, parts);
 }
 

@@ -6,6 +6,7 @@ import { keptHints } from "../../replication/kept-hints.js";
 import type { OnDemandLinks } from "../runtime/on-demand-links.js";
 import { exposedHost } from "../config/exposure.js";
 import type { NodeConfig } from "../config/settings.js";
+import { recentCpuShortage, type CpuShortage } from "../cpu-shortage.js";
 import type { Metrics } from "../metrics/metrics.js";
 import { ClusterMonitor, STORE_CHECK_MS, type ClusterMonitorOptions } from "../monitor/cluster-monitor.js";
 import type { WorkMeter } from "../monitor/work-meter.js";
@@ -30,6 +31,7 @@ export interface NodeMonitorOptions extends ProcessContext {
   readonly members: () => readonly Member[];
   readonly waitingFor: () => string;
   readonly isDiskStalled: () => boolean;
+  readonly isDiskFull: () => boolean;
 }
 
 /** Call after `services` have started. */
@@ -59,13 +61,15 @@ type Own = ClusterMonitorOptions["own"];
 class OwnReport implements Own {
   readonly #options: NodeMonitorOptions;
   readonly #memoryBytesMax = Math.min(totalmem(), process.constrainedMemory() || Infinity);
+  readonly #cpuShortage: () => CpuShortage;
   #process: ReturnType<typeof processUsage>;
   #disk: DiskUsage;
   #isReadingDisk = false;
 
   constructor(options: NodeMonitorOptions, disk: DiskUsage) {
     this.#options = options;
-    this.#process = processUsage(options.config);
+    this.#cpuShortage = recentCpuShortage(options.clock);
+    this.#process = processUsage(options.config, this.#cpuShortage());
     this.#disk = disk;
   }
 
@@ -73,7 +77,7 @@ class OwnReport implements Own {
     const { config, directory, metrics, services, tls, secretLoader, openFilesMax } = this.#options;
     this.#refreshDisk();
     this.#refreshProcess();
-    const { uptimeMs, cpuMs, cpuCores, mainThreadMs, memoryBytes } = this.#process;
+    const { uptimeMs, cpuMs, cpuCores, cpuShortage, mainThreadMs, memoryBytes } = this.#process;
     const { errors, clientErrors, throttled, overCapacity, latencies } = metrics.requests.totals();
     return {
       run: directory.startId,
@@ -95,6 +99,7 @@ class OwnReport implements Own {
         leaders: this.#led().length,
         replicasWithoutVote: replicasWithoutVote(services),
         cpuCores,
+        cpuShortage,
         memoryBytesMax: this.#memoryBytesMax,
         diskBytes: this.#disk.diskBytes,
         diskBytesAvailable: this.#disk.diskBytesAvailable,
@@ -179,6 +184,7 @@ class OwnReport implements Own {
 
   #diskProblem(): string {
     if (this.#options.isDiskStalled()) return "the disk does not respond";
+    if (this.#options.isDiskFull()) return "writes are refused because the disk is almost full";
     const { diskBytes, diskBytesAvailable } = this.#disk;
     return diskBytesAvailable < diskBytes * DISK_AVAILABLE_SHARE_MIN ? "the disk is almost full" : "";
   }
@@ -186,7 +192,7 @@ class OwnReport implements Own {
   /** Reading fails while the process is out of file descriptors. That must not stop the node. */
   #refreshProcess(): void {
     try {
-      this.#process = processUsage(this.#options.config);
+      this.#process = processUsage(this.#options.config, this.#cpuShortage());
     } catch (err) {
       this.#options.logger.warn({ err }, "cannot read the usage of CPU and memory");
     }
@@ -203,6 +209,6 @@ class OwnReport implements Own {
   }
 }
 
-function processUsage({ cores }: NodeConfig) {
-  return { ...cpuUsage(cores), memoryBytes: process.memoryUsage.rss() };
+function processUsage({ cores }: NodeConfig, cpuShortage: CpuShortage) {
+  return { ...cpuUsage(cores), cpuShortage, memoryBytes: process.memoryUsage.rss() };
 }

@@ -206,6 +206,11 @@ const storage = {
     summary: "Failures that an acknowledged write survives",
     cost: "`fsync`: a power failure of all replicas at the same time. `os`: a crash of the process, but a power failure can lose the last seconds of writes on this node; writes use less CPU and do not wait for the disk. After a power failure the node has no vote until its replicas are rebuilt from other nodes; if all nodes lost power, run `covey accept-loss` on each.",
   }),
+  diskReserveBytes: size("1GiB", {
+    range: ["0", "1024GiB"],
+    summary: "Free space below which writes that add data are refused; 0: they never are",
+    cost: "The node adds twice its largest partition, for compaction, but reserves at most a quarter of the disk. The reserve must hold a few seconds of writes, or the node can still stop on a full disk.",
+  }),
   ballastBytes: size("128MiB", {
     range: ["0", "64GiB"],
     summary: "Size of a ballast file that is deleted to free space when the disk is full; 0: no file",

@@ -25,10 +25,11 @@ export interface StorageParts {
   };
   /** Returns how long the disk has been unresponsive. */
   readonly silentMs: () => number;
+  readonly isDiskFull: () => boolean;
 }
 
 export function registerStorageMetrics(registry: Registry, parts: StorageParts): void {
-  const { dataDirectory, store, silentMs } = parts;
+  const { dataDirectory, store, silentMs, isDiskFull } = parts;
   const gauge = metricsOf(registry, "gauge");
   const isSilent = (): boolean => silentMs() > SILENT_MS;
   metricsOf(registry, "histogram")(SYNC, "Duration of journal writes and RocksDB log syncs.", () =>
@@ -49,6 +50,11 @@ export function registerStorageMetrics(registry: Registry, parts: StorageParts):
     const { bavail, bsize } = await statfs(dataDirectory);
     return [{ labels: {}, value: bavail * bsize }];
   });
+  gauge(
+    "covey_disk_refusing_writes",
+    "1 while the free space is below the reserve, so that writes are refused.",
+    () => Number(isDiskFull()),
+  );
 
   const counter = metricsOf(registry, "counter");
   counter("covey_store_mutations_total", "Rows written or deleted, including those of the logs.", () =>

@@ -268,6 +268,11 @@ export class ClusterServices {
     if (outcome.kind === "changed") await this.topology.take(outcome.topology);
   }
 
+  /** Tells the leaders of this node's partitions whether to refuse growth (S31). */
+  announceDisk(diskFull: boolean): void {
+    this.#options.gossip.updateSelf({ status: { diskFull } });
+  }
+
   /** Undoes `resign`. */
   resume(): void {
     this.#options.gossip.updateSelf({ status: { draining: false } });
@@ -468,6 +473,10 @@ export class ClusterServices {
           delivery: (partition, itemKeys) => this.database.jobs.feed.delivery(partition, itemKeys),
           drain: (partition) => this.database.jobs.feed.drain(partition),
         },
+        fullNodeOf: (token) =>
+          this.members.fullAmong(
+            votersOf(this.replication.configurationOf(this.replication.current.map.of(token))),
+          ),
         replicaOf: (partition) => this.replication.localPartition(partition),
         expiryLeadMs: () => this.expiryLeadMs,
         config: topology.arnScope,

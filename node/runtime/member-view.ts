@@ -68,6 +68,15 @@ export class MemberView implements RingView {
     return member !== undefined && (!isLive(member) || member.status.draining);
   }
 
+  /** Returns the name of one of these nodes whose disk is almost full. One that is down takes no writes, so it does not count. */
+  fullAmong(nodeIds: readonly NodeId[]): string | undefined {
+    for (const nodeId of nodeIds) {
+      const member = this.#options.gossip.member(nodeId);
+      if (member?.status.diskFull === true && member.state === "alive") return member.name;
+    }
+    return undefined;
+  }
+
   isDead(nodeId: NodeId): boolean {
     const { gossip, transport } = this.#options;
     if (transport.isLinked(nodeId)) return false;

@@ -159,6 +159,8 @@ const WITHOUT_SHARES: Record<string, readonly string[]> = {
     "hintBytesMax",
     "backupBacklogPercent",
     "globalBacklogPercent",
+    "diskReserveBytes",
+    "database/replica/disk-bound.ts",
     "database/replica/outbox-bound.ts",
   ],
 };

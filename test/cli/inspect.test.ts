@@ -105,6 +105,22 @@ describe("covey doctor", () => {
       cluster({ details: nodeDetails({ diskProblem: "the disk does not respond" }) }),
       /^problem disks .*NotResponding/,
     ],
+    ...(
+      [
+        [
+          { waiting: 0.9, throttled: 0, stolen: 0.1 },
+          /^warning load c is short of CPU: it waits for a core for 90%/,
+        ],
+        [
+          { waiting: 0.9, throttled: 0.6, stolen: 0 },
+          /^warning load .*CPU limit stops it for 60%.*ShortOfCpu/,
+        ],
+        [{ waiting: 0, throttled: 0, stolen: 0.4 }, /^warning load .*hypervisor/],
+      ] as const
+    ).map(([cpuShortage, expected]): [ReturnType<typeof cluster>, RegExp] => [
+      cluster({ details: nodeDetails({ cpuShortage, uptimeMs: 60_000 }) }),
+      expected,
+    ]),
     [cluster({ details: nodeDetails({ openFilesMax: 1_024 }) }), /^warning limits .*ulimit/],
     [cluster({ details: nodeDetails({ lacksVectorMemory: true }) }), /^warning limits .*Raise vectorMemory/],
     [cluster({ load: { ...LOAD, memoryBytes: 95 } }), /^problem limits .*memory/],

@@ -90,6 +90,8 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
     given: diskSize,
     ...one(`covey_disk_available_bytes{${node}}`, always(200), always(300)),
   },
+  CoveyShortOfCpu: one(`covey_cpu_shortage_seconds_total{${node},cause="waiting"}`, growing(30), growing(3)),
+  CoveyDiskRefusesWrites: one(`covey_disk_refusing_writes{${node}}`, always(1), always(0)),
   CoveyDiskAlmostFull: {
     given: diskSize,
     ...one(`covey_disk_available_bytes{${node}}`, always(50), always(300)),

@@ -89,10 +89,10 @@ test("a change to a node's status reaches other nodes by gossip", async () => {
   const first = await startNode(1);
   const second = await startNode(2, { seeds: seedsOf(first) });
   await until(() => expect(first.members()).toHaveLength(2));
-  second.updateSelf({ status: { epoch: 7, degraded: true } });
+  second.updateSelf({ status: { epoch: 7, diskFull: true } });
   await until(() => {
     const seen = first.members().find(({ name }) => name === "node-2");
-    expect(seen?.status).toMatchObject({ epoch: 7, degraded: true });
+    expect(seen?.status).toMatchObject({ epoch: 7, diskFull: true });
   });
 });
 

@@ -30,7 +30,11 @@ const frameOf = (bytes: string) =>
 
 /** A recording has the names that its release gave to decoded fields. Only their numbers are sent. */
 const withCurrentNames = (decoded: object) =>
-  JSON.parse(JSON.stringify(decoded).replaceAll('"question":', '"requestNumber":')) as object;
+  JSON.parse(
+    JSON.stringify(decoded)
+      .replaceAll('"question":', '"requestNumber":')
+      .replaceAll('"degraded":', '"diskFull":'),
+  ) as object;
 
 it("this build is either in development or has its messages recorded for compatibility tests", () => {
   expect(VERSION.endsWith("-dev") || recordedReleases().includes(VERSION)).toBe(true);
@@ -48,7 +52,7 @@ describe.each(recordedReleases())("the network messages recorded from release %s
     for (const { bytes, decoded } of [...frames, ...generatedFrames])
       expect(plain(frameOf(bytes))).toMatchObject(withCurrentNames(decoded));
     for (const { bytes, decoded } of packets)
-      expect(plain(decodePacket(Buffer.from(bytes, "base64")))).toMatchObject(decoded);
+      expect(plain(decodePacket(Buffer.from(bytes, "base64")))).toMatchObject(withCurrentNames(decoded));
   });
 
   it("use the same protocol version in their handshakes as the current build", () => {

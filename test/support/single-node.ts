@@ -68,6 +68,7 @@ export class SingleNode {
   /** Finds out who started a job. */
   principalOf: NonNullable<DatabaseDependencies["principalOf"]> = () => undefined;
   backlogBytesMax = Infinity;
+  fullNodeOf: (token: number) => string | undefined = () => undefined;
   /** The epoch of the last unsafe recovery. */
   lastRecovery = 0;
   clusterVersion = CLUSTER_VERSIONS.max;
@@ -139,6 +140,7 @@ export class SingleNode {
       onItem: (table, itemKey, image) => this.database.jobs.dictionaries.notice(table, itemKey, image),
       clock: this.clock,
       tables: this.tables,
+      fullNodeOf: (token) => this.fullNodeOf(token),
       outboxes: {
         fullness: (itemToken, rowToken) => this.feeding.fullness(itemToken, rowToken),
         delivery: (partition, itemKeys) => this.feeding.delivery(partition, itemKeys),

@@ -105,6 +105,15 @@ groups:
           summary: "{{ $labels.instance }} is overloaded"
           description: "The event loop of {{ $labels.instance }} lags by {{ $value | humanizeDuration }}."
           runbook_url: docs/runbooks/CoveyEventLoopSlow.md
+      - alert: CoveyShortOfCpu
+        expr: rate(covey_cpu_shortage_seconds_total[5m]) > 0.25
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} is short of CPU ({{ $labels.cause }})"
+          description: "{{ $labels.instance }} has work but no core for {{ $value | humanizePercentage }} of the time."
+          runbook_url: docs/runbooks/CoveyShortOfCpu.md
   - name: covey-disks
     rules:
       - alert: CoveyDiskNotResponding
@@ -141,7 +150,16 @@ groups:
           severity: critical
         annotations:
           summary: The disk of {{ $labels.instance }} is almost full
-          description: "{{ $value | humanizePercentage }} of the disk of {{ $labels.instance }} is free. The node stops when it is full."
+          description: "{{ $value | humanizePercentage }} of the disk of {{ $labels.instance }} is free. Writes are refused before it is full."
+          runbook_url: docs/runbooks/CoveyDiskFilling.md
+      - alert: CoveyDiskRefusesWrites
+        expr: covey_disk_refusing_writes == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: Writes are refused because the disk of {{ $labels.instance }} is almost full
+          description: "In the partitions of {{ $labels.instance }}, items can only be read, deleted or made smaller."
           runbook_url: docs/runbooks/CoveyDiskFilling.md
       - alert: CoveyCompactionBehind
         expr: covey_store_writes_slowed > 0

@@ -41,6 +41,16 @@ export const nodeDetails = z.object({
   leaders: count.describe("Partitions that it leads."),
   replicasWithoutVote: count.describe("Replicas that cannot vote until they are rebuilt."),
   cpuCores: count.describe("The node's share of the cores that its machine may use."),
+  cpuShortage: z
+    .object({
+      waiting: count.describe("The JavaScript thread was ready to run, and had no core."),
+      throttled: count.describe("A control group had used up its CPU quota."),
+      stolen: count.describe("The hypervisor ran something else."),
+    })
+    .optional()
+    .describe(
+      "Shares of a recent ten seconds, from 0 to 1. Only Linux reports them. Release 0.2.0 omits it.",
+    ),
   memoryBytesMax: count.describe("Memory of the machine, or the limit of the container."),
   diskBytes: count.describe("Size of the file system that holds the data."),
   diskBytesAvailable: count.optional().describe("Free space that the node may use. Release 0.1.0 omits it."),

@@ -7,7 +7,7 @@ const END = "<!-- end of metrics -->";
 const SECTIONS: readonly (readonly [string, RegExp])[] = [
   ["Node", /^covey_(build|ready|insecure)/],
   ["Requests", /^covey_(admission|request|http|memory)/],
-  ["Event loop", /^covey_(long_turn|step)/],
+  ["Event loop", /^covey_(long_turn|step|cpu)/],
   ["Signatures and audit log", /^covey_(auth|audit)_/],
   ["Tables", /^covey_(table|capacity|consumed|throttled|items|stream)/],
   ["Vector search", /^covey_vector_/],

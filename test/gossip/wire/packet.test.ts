@@ -44,7 +44,7 @@ const record: fc.Arbitrary<MemberRecord> = text(100, 1).chain((host) => {
       systemVersion: count,
       expect: fc.nat({ max: 0xffff }),
       draining: fc.boolean(),
-      degraded: fc.boolean(),
+      diskFull: fc.boolean(),
     }),
   });
 });

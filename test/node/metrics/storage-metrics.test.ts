@@ -16,6 +16,7 @@ it("storage metrics report an unresponsive disk without waiting for it", async (
       stats: () => (silentMs > 0 ? new Promise(() => undefined) : Promise.resolve(undefined)),
     },
     silentMs: () => silentMs,
+    isDiskFull: () => false,
   });
   const silent = await registry.metrics();
   expect(silent).toContain("\ncovey_disk_silent_seconds 5\n");

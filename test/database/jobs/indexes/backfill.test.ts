@@ -82,6 +82,12 @@ describe("backfilling an index from large items", () => {
     },
   );
 
+  it("waits while a disk is almost full (S31)", async () => {
+    node.fullNodeOf = () => "b";
+    await fill("ALL");
+    expect(pauses).toHaveLength(10);
+  });
+
   it("retries with one item at a time, and backs off, while the queue of index updates is full", async () => {
     isFull = true;
     await fill("ALL");
