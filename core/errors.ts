@@ -61,7 +61,7 @@ export type ErrorCode = (typeof ERROR_CODES)[number];
  */
 export type Outcome = "none" | "unknown";
 
-/** The CLI retries a ResourceInUseException that contains this text. Do not change it, or older CLIs stop retrying. */
+/** The CLI retries a ResourceInUseException that contains this text. */
 export const LEAVING_FORMER_REGIONS = "Table is leaving its former regions";
 
 /** No error message is longer, whatever it quotes (W11). */

@@ -85,7 +85,6 @@ export class Controller {
     if (!isActive) return { kind: decision.kind, message };
     if (!(await lease.update(notesAfter(situation, decision), message)))
       throw new CommandError("another instance has taken over");
-    // Keep this out of `decide`. A 0.1.0 controller never writes the flag, so a standby would wait for it and never become ready.
     const formation = formationNow(situation);
     if (!isDeepStrictEqual(formation, set.formation)) await workload.recordFormation(formation, set);
     try {

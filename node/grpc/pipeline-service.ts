@@ -273,7 +273,7 @@ class PipelineStream {
     this.#memory.messages.release(heldBytesOf(call));
     const partition = call.leaderOfPartition;
     const { cluster } = this.#options;
-    // With another count, the client may mean another partition: 0.1.0 takes positions for numbers (L18).
+    // With another count, the client may mean another partition (L18).
     if (
       typeof partition === "number" &&
       (call.partitionCount ?? cluster.foundingCount) === cluster.partitionCount

@@ -62,7 +62,7 @@ export interface WorkloadView extends Pods {
   readonly annotations: Readonly<Record<string, string>>;
   /** The IP addresses of the pods that are ready. */
   readonly readyHosts: readonly string[];
-  /** The ConfigMap that stores `formation`. Undefined if it was deleted, or if none is configured (as in the 0.1.0 chart). */
+  /** The ConfigMap that stores `formation`. Undefined if it was deleted. */
   readonly configMap?: z.infer<typeof configMapSchema> | undefined;
 }
 
@@ -95,7 +95,7 @@ export class Workload {
     // A pod is created after its claim. So in this order, a claim that is missing has really been deleted.
     const pods = await list("pods", podSchema);
     const claims = await list("persistentvolumeclaims", claimSchema);
-    const configMapName = metadata.annotations["covey/bootstrap-config-map"];
+    const configMapName = metadata.annotations["covey/bootstrap-config-map"] ?? `${this.#name}-bootstrap`;
     const configMap = await this.#readConfigMap(configMapName);
     const { formed, presumed } = configMap?.data ?? {};
     return {
@@ -180,8 +180,7 @@ export class Workload {
     });
   }
 
-  async #readConfigMap(name: string | undefined): Promise<WorkloadView["configMap"]> {
-    if (name === undefined) return undefined;
+  async #readConfigMap(name: string): Promise<WorkloadView["configMap"]> {
     try {
       return configMapSchema.parse(await this.#api.ask("GET", `${this.#core}/configmaps/${name}`));
     } catch (error) {

@@ -182,8 +182,7 @@ describe("a cluster that has formed on Kubernetes", () => {
     expect(cluster.status).toMatch(/the replication factor is 3/);
   });
 
-  // The controller of 0.1.0 records nothing, and keeps the Lease until the new one is ready.
-  it("lets a new controller become ready before it is recorded, as in an upgrade from 0.1.0", async () => {
+  it("is recorded only by the controller that holds the Lease", async () => {
     const cluster = await ModelCluster.of(3);
     Object.assign(cluster, { formation: undefined, holdsLease: false });
     await cluster.settle();

@@ -18,6 +18,7 @@ function workloadOf(pods: object[], claims: object[] = [], observedGeneration = 
     "/apis/apps/v1/namespaces/shop/statefulsets/db": set,
     "/api/v1/namespaces/shop/pods?labelSelector=a%3D1%2Cb%3D2": { items: pods },
     "/api/v1/namespaces/shop/persistentvolumeclaims?labelSelector=a%3D1%2Cb%3D2": { items: claims },
+    "/api/v1/namespaces/shop/configmaps/db-bootstrap": { metadata: metadata("db-bootstrap") },
   };
   return new Workload({ ask: (_method, path) => Promise.resolve(objects[path]) }, "shop", "db");
 }
@@ -58,10 +59,10 @@ it("the controller ignores volume claims of other applications, and does not tru
 });
 
 it("the controller records that the cluster has formed, and keeps the ConfigMap's labels and version", async () => {
-  const path = "/api/v1/namespaces/shop/configmaps/db-bootstrap";
-  const empty = { kind: "ConfigMap", metadata: metadata("db-bootstrap", { labels: { owner: "Helm" } }) };
+  const path = "/api/v1/namespaces/shop/configmaps/formed";
+  const empty = { kind: "ConfigMap", metadata: metadata("formed", { labels: { owner: "Helm" } }) };
   const objects: Record<string, object> = { [path]: empty };
-  const annotations = { "covey/bootstrap-config-map": "db-bootstrap" };
+  const annotations = { "covey/bootstrap-config-map": "formed" };
   objects["/apis/apps/v1/namespaces/shop/statefulsets/db"] = {
     metadata: metadata("db", { annotations }),
     spec: { replicas: 1, selector: {} },
@@ -83,7 +84,7 @@ it("the controller records that the cluster has formed, and keeps the ConfigMap'
 
 it("the controller tells a ConfigMap that was deleted from one that it failed to read", async () => {
   const set = {
-    metadata: metadata("db", { annotations: { "covey/bootstrap-config-map": "db-bootstrap" } }),
+    metadata: metadata("db"),
     spec: { replicas: 3, selector: {} },
     status: {},
   };
