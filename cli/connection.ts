@@ -131,7 +131,7 @@ export class Connection {
     profile: string | undefined,
   ): Promise<ConnectionSettings> {
     if (!namesToken(process.env)) return await this.settings(profile ? undefined : address);
-    (await import("./login/web-identity.js")).hideCoveyRole(process.env);
+    await (await import("./login/web-identity.js")).hideCoveyToken(process.env);
     return await this.settings(address);
   }
 

@@ -53,10 +53,16 @@ export function hideFromAwsSdks(
   }
 }
 
-/** Does the same if the role in `AWS_*` cannot be one of AWS. */
-export function hideCoveyRole(environment: NodeJS.ProcessEnv): void {
+/**
+ * Does the same if the token in `AWS_*` is for a cluster, by its role or its audience, even if this command will not use it.
+ * Rejects with CommandError.
+ */
+export async function hideCoveyToken(environment: NodeJS.ProcessEnv): Promise<void> {
   const { AWS_WEB_IDENTITY_TOKEN_FILE: tokenFile, AWS_ROLE_ARN: roleArn = "" } = environment;
-  if (tokenFile && isOnlyInCovey(roleArn)) hideFromAwsSdks({ tokenFile, roleArn }, environment);
+  if (!tokenFile) return;
+  const isLeftToAws = (environment["COVEY_WEB_IDENTITY_TOKEN_FILE"] || tokenFile) !== tokenFile;
+  if (isOnlyInCovey(roleArn) || !(isLeftToAws || (await mayBeAwsToken(tokenFile))))
+    hideFromAwsSdks({ tokenFile, roleArn }, environment);
 }
 
 interface Attempt {

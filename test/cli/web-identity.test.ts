@@ -112,6 +112,8 @@ it("hides the cluster's token from the AWS SDKs of this process and its children
   const uses = [
     [REAL_ACCOUNT_ROLE, (connection: Connection) => connection.settings(cluster.address)],
     [COVEY_ROLE, (connection: Connection) => connection.sessionSettings(undefined, undefined)],
+    [REAL_ACCOUNT_ROLE, (connection: Connection) => connection.sessionSettings(undefined, undefined)],
+    [REAL_ACCOUNT_ROLE, (connection: Connection) => connection.sessionSettings(undefined, "a profile")],
   ] as const;
   for (const [role, use] of uses) {
     for (const name of ["WEB_IDENTITY_TOKEN_FILE", "ROLE_ARN", "ROLE_SESSION_NAME"])
@@ -121,6 +123,17 @@ it("hides the cluster's token from the AWS SDKs of this process and its children
     expect(process.env["AWS_WEB_IDENTITY_TOKEN_FILE"]).toBeUndefined();
     expect(process.env).toMatchObject({ COVEY_WEB_IDENTITY_TOKEN_FILE: tokenFile, COVEY_ROLE_ARN: role });
   }
+});
+
+it.each([
+  ["its audience", "sts.amazonaws.com", ""],
+  ["a second token in COVEY_*", "gitlab", "another file"],
+])("leaves a token to the AWS SDKs if %s shows that it is for AWS", async (_, aud, ownFile) => {
+  writeFileSync(tokenFile, new UnsecuredJWT({ aud }).encode());
+  const environment = { ...withToken(REAL_ACCOUNT_ROLE), COVEY_WEB_IDENTITY_TOKEN_FILE: ownFile };
+  for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
+  await connect(environment).sessionSettings(undefined, undefined);
+  expect(process.env).toMatchObject(environment);
 });
 
 it("sends no token to the other side of a migration", async () => {
