@@ -10,7 +10,7 @@ import {
   type MutableItem,
 } from "../../core/items/attribute-value.js";
 import { formatPath, type Path } from "./path.js";
-import { Problems } from "./problems.js";
+import { invalidExpression } from "./problems.js";
 import type { ExpressionKind } from "../../core/expressions/syntax.js";
 
 export interface PathTree<T> {
@@ -77,28 +77,37 @@ export function sortedByIndex<T>(node: PathTree<T>): [number, PathTree<T>][] {
   return indexed.sort((a, b) => a[0] - b[0]);
 }
 
+/** A node in a trie of paths. */
+interface Prefix {
+  /** The first path that begins this way, which is the one that an error names. */
+  readonly first: Path;
+  children: Map<string | number, Prefix> | undefined;
+}
+
 /**
  * Throws ValidationException if one path equals or is a prefix of another, or if two paths disagree on whether a value
  * is a map or a list.
  */
 export function refuseOverlaps(kind: ExpressionKind, paths: readonly Path[]): void {
-  const problems = new Problems(kind, ["overlap", "conflict"]);
-  for (let i = 1; i < paths.length; i++) {
-    for (let j = 0; j < i; j++) {
-      const sort = relation(paths[j]!, paths[i]!);
-      if (sort !== undefined) problems.note(sort, twoPaths(sort, paths[j]!, paths[i]!));
+  if (paths.length < 2) return;
+  const root: Prefix = { first: paths[0]!, children: undefined };
+  let conflict: string | undefined;
+  for (const path of paths) {
+    let prefix = root;
+    let isNew = false;
+    for (let depth = 0; depth < path.length && depth < prefix.first.length; depth++) {
+      const element = path[depth]!;
+      if (typeof element !== typeof prefix.first[depth])
+        conflict ??= twoPaths("conflict", prefix.first, path);
+      const children = (prefix.children ??= new Map<string | number, Prefix>());
+      isNew = !children.has(element);
+      if (isNew) children.set(element, { first: path, children: undefined });
+      prefix = children.get(element)!;
     }
+    if (!isNew) throw invalidExpression(kind, twoPaths("overlap", prefix.first, path));
   }
-  problems.throwIfAny();
-}
-
-function relation(a: Path, b: Path): "overlap" | "conflict" | undefined {
-  const length = Math.min(a.length, b.length);
-  for (let i = 0; i < length; i++) {
-    if (typeof a[i] !== typeof b[i]) return "conflict";
-    if (a[i] !== b[i]) return undefined;
-  }
-  return "overlap";
+  // DynamoDB reports any overlap before a conflict.
+  if (conflict !== undefined) throw invalidExpression(kind, conflict);
 }
 
 function twoPaths(sort: "overlap" | "conflict", one: Path, two: Path): string {

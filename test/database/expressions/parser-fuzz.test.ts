@@ -1,27 +1,14 @@
 /**
  * For any input, a parser either accepts it or throws a ValidationException. `npm run test:long properties` runs more cases.
  */
+import { once } from "node:events";
+import { Worker } from "node:worker_threads";
 import fc from "fast-check";
+import { build } from "rolldown";
 import { describe, expect, it } from "vitest";
-import type { Item } from "../../../core/items/attribute-value.js";
-import { CoveyError } from "../../../core/errors.js";
-import {
-  applyUpdate,
-  bindCondition,
-  bindProjection,
-  bindUpdate,
-  evaluateCondition,
-  keyConditionOf,
-  keyTermsOf,
-  parseCondition,
-  parseKeyCondition,
-  parseProjection,
-  parseUpdate,
-  project,
-  Substitutions,
-} from "../../../database/expressions/expressions.js";
 import { arbitraryItem } from "../../core/items/arbitrary-values.js";
 import { runsFor } from "../../harness/fuzz-runs.js";
+import { accepted, runAll } from "./run-all.js";
 
 const words = fc.constantFrom(
   ...'a b c.d e[0] #n :s :n :l :ss AND OR NOT BETWEEN IN and ( ) [ ] . , = <> < <= > >= + - size( contains( begins_with( SET REMOVE ADD DELETE set 0 99999999999 abort _ ! " é 😀 # :'.split(
@@ -56,34 +43,25 @@ const text = fc.oneof(
   { weight: 1, arbitrary: fc.string({ unit: "binary", maxLength: 40 }) },
 );
 
-function substitutions(): Substitutions {
-  const values = { ":s": { S: "a" }, ":n": { N: "1" }, ":l": { L: [{ N: "1" }] }, ":ss": { SS: ["a"] } };
-  return new Substitutions({ "#n": "d" }, values);
-}
+/** `%` stands for a number that rises with each repetition. */
+const REPEATED = "(|NOT |a.|a[0]|size(|a=b AND |((a)|list_append(|a,|a%,|a.b%,|a[%],|a[%],a.b%,|#|:|<".split(
+  "|",
+);
+/** For all five kinds of expression together. It is twice what the costliest input takes. */
+const STEPS_PER_BYTE_MAX = 120;
 
-let accepted = 0;
-
-function mayRefuse(run: () => void): void {
-  try {
-    run();
-    accepted++;
-  } catch (error) {
-    if (!(error instanceof CoveyError)) throw error;
-    expect(error.code).toBe("ValidationException");
-    expect(error.message).not.toBe("");
-  }
-}
-
-function runAll(source: string, item: Item): void {
-  for (const kind of ["ConditionExpression", "FilterExpression"] as const) {
-    mayRefuse(() => evaluateCondition(bindCondition(parseCondition(source, kind), substitutions()), item));
-  }
-  mayRefuse(() => {
-    const terms = keyTermsOf(bindCondition(parseKeyCondition(source), substitutions()));
-    keyConditionOf(terms, { partition: [{ name: "a", type: "S" }], sort: [{ name: "b", type: "N" }] });
+/** Counts in a thread of its own, because V8 counts loops only in code that it compiles after counting has begun. */
+async function stepsOf(sources: string[]): Promise<number[]> {
+  const input = `${import.meta.dirname}/step-counter.ts`;
+  const { output } = await build({
+    input,
+    platform: "node",
+    write: false,
+    output: { format: "cjs", codeSplitting: false },
   });
-  mayRefuse(() => applyUpdate(bindUpdate(parseUpdate(source), substitutions()), item, { a: { S: "k" } }));
-  mayRefuse(() => project(bindProjection(parseProjection(source), substitutions()), item));
+  const worker = new Worker(output[0].code, { eval: true, workerData: sources });
+  const [[steps]] = await Promise.all([once(worker, "message"), once(worker, "exit")]);
+  return steps as number[];
 }
 
 describe("the expression parsers", () => {
@@ -92,24 +70,20 @@ describe("the expression parsers", () => {
     expect(accepted).toBeGreaterThan(100);
   });
 
-  it("finish quickly on 4 KB of hostile, repetitive input", () => {
-    for (const part of [
-      "(",
-      "NOT ",
-      "a.",
-      "a[0]",
-      "size(",
-      "a=b AND ",
-      "((a)",
-      "list_append(",
-      "a,",
-      "#",
-      ":",
-      "<",
-    ]) {
-      for (const start of ["", "SET a = ", "a IN ("]) {
-        runAll((start + part.repeat(4096)).slice(0, 4096), {});
-      }
-    }
+  it("take a bounded number of steps for each byte of 4 KB of hostile, repetitive input", async () => {
+    const sources = ["", "SET a = ", "REMOVE ", "a IN ("].flatMap((start) =>
+      // Each shape comes twice: cut off anywhere, and with an end that lets it get past the parser.
+      REPEATED.flatMap((part) => {
+        const parts = Array.from({ length: 4096 }, (_, i) => part.replace("%", String(i)));
+        const cut = (start + parts.join("")).slice(0, 4096);
+        return [cut, cut.replace(/(,|\.| AND )[^,.]{0,12}$/, "")];
+      }),
+    );
+    const steps = await stepsOf(sources);
+    expect(Math.min(...steps)).toBeGreaterThan(1_000);
+    const costly = sources.flatMap((source, i) =>
+      steps[i]! > STEPS_PER_BYTE_MAX * source.length ? `${source.slice(0, 30)}: ${steps[i]} steps` : [],
+    );
+    expect(costly).toEqual([]);
   });
 });
