@@ -67,6 +67,11 @@ export class Inspector {
     return table !== undefined && statusOf(table) === "ACTIVE" ? table : undefined;
   }
 
+  /** Returns the names of the tables whose streams have readers that may not follow a split (L23). */
+  tablesWithUnknownReaders(): string[] {
+    return this.traffic.unknownStreamReaders.tableIds().flatMap((id) => this.table(id)?.name ?? []);
+  }
+
   /** Returns the item count of every table, and its size with all indexes, by table id. */
   sizes(): Promise<ReadonlyMap<number, ItemStats>> {
     return this.#services.statistics.ofAll(this.tables());

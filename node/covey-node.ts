@@ -10,6 +10,7 @@ import { markCorrupt } from "../storage/directory/corrupt-store.js";
 import type { DataDirectory } from "../storage/directory/data-directory.js";
 import { DiskHeartbeat } from "../storage/directory/disk-heartbeat.js";
 import { StoreCorruptError, StoreFailedError } from "../storage/errors.js";
+import { AutomaticSplit, SPLIT_TIMES } from "./composition/automatic-split.js";
 import { membersWithoutStore } from "./composition/backup-admin.js";
 import { DiskReserve } from "./composition/disk-reserve.js";
 import { DiskWatch } from "./composition/disk-watch.js";
@@ -40,6 +41,7 @@ import { StoreQueryClient } from "./peer/store-query-client.js";
 import { storeQueryMethods } from "./peer/store-query-server.js";
 import type { ClusterServices } from "./runtime/cluster-services.js";
 import { NodeRuntime } from "./runtime/node-runtime.js";
+import type { Tuning } from "./runtime/platform.js";
 import { storageProblem } from "./storage-problem.js";
 import type { Supervise } from "./supervision.js";
 
@@ -76,9 +78,11 @@ class CoveyNode implements RunningNode {
   readonly #endpoints: Endpoints;
   readonly #storeQueries: StoreQueryClient;
   readonly #disk: DiskWatch;
+  readonly #tuning: Tuning | undefined;
   #heartbeat: DiskHeartbeat | undefined;
   #reserve: DiskReserve | undefined;
   #monitor: ClusterMonitor | undefined;
+  #split: AutomaticSplit | undefined;
   /** Cleanups for the started parts, in start order. */
   readonly #cleanups: (() => Promise<void>)[] = [];
 
@@ -97,6 +101,7 @@ class CoveyNode implements RunningNode {
       diskWatch: this.#disk,
       queueMemory: memory.peers,
     });
+    this.#tuning = platform.tuning;
     const runtime = new NodeRuntime(
       { ...context, platform },
       {
@@ -105,7 +110,10 @@ class CoveyNode implements RunningNode {
         receivers: { [MONITOR_TOPIC]: (from, bytes) => this.#monitor?.receive(from, bytes) },
         startGossip: (gossip) => this.#startGossip(gossip),
         onServices: (services) => this.#watchCluster(services),
-        onChange: () => this.#monitor?.noticeChanges(),
+        onChange: () => {
+          this.#monitor?.noticeChanges();
+          this.#split?.noticeChanges();
+        },
         finishRequests: (shouldAbandon) => this.#endpoints.drain(shouldAbandon),
         onFatal: (error) => this.#exit(error),
       },
@@ -166,6 +174,7 @@ class CoveyNode implements RunningNode {
       livenessError: () => (this.#disk.hung ? this.#disk.notReadyReason : ""),
       topology: () => runtime.services?.admin,
       monitor: () => this.#monitor,
+      splitAdvice: async () => await this.#split?.advice(),
     });
   }
 
@@ -216,7 +225,7 @@ class CoveyNode implements RunningNode {
     }
   }
 
-  /** Starts the monitor, the disk's reserve and the cluster's metrics. Resolves to a function that stops the first two. */
+  /** Starts what watches the cluster: the monitor, the metrics, the disk's reserve and automatic splits. Resolves to a cleanup. */
   async #watchCluster(services: ClusterServices): Promise<() => void> {
     const runtime = this.#runtime;
     const { clock, scheduler } = this.#context;
@@ -243,7 +252,10 @@ class CoveyNode implements RunningNode {
     registerClusterMetrics(this.#metrics.registry, services, runtime.network, clock);
     registerStepMetrics(this.#metrics.registry, scheduler, () => work.report());
     const stopReserve = reserve.start();
+    this.#split = this.#splitOf(services, monitor);
+    const stopSplit = this.#split.start();
     return () => {
+      stopSplit();
       stopReserve();
       monitor.stop();
     };
@@ -251,17 +263,28 @@ class CoveyNode implements RunningNode {
 
   #reserveOf(services: ClusterServices): DiskReserve {
     const { clock, logger, config, directory } = this.#context;
-    const { replication } = services;
     return new DiskReserve({
       clock,
       logger,
       bytes: config.diskReserveBytes,
       usage: () => diskUsage(directory.path),
-      largestReplicaBytes: async () => {
-        const sizes = Array.from(replication.replicas(), ({ partition }) => replication.bytesOf(partition));
-        return Math.max(0, ...(await Promise.all(sizes)));
-      },
+      largestReplicaBytes: async () => Math.max(0, ...(await replicaSizes(services))),
       onChange: (isFull) => services.announceDisk(isFull),
+    });
+  }
+
+  #splitOf(services: ClusterServices, monitor: ClusterMonitor): AutomaticSplit {
+    const { topology, admin } = services;
+    return new AutomaticSplit({
+      ...this.#context,
+      times: { ...SPLIT_TIMES, ...this.#tuning?.splitTimes },
+      admin,
+      topology: () => topology.topology,
+      isOnDuty: () => topology.onDuty === topology.self,
+      sizes: () => replicaSizes(services),
+      hasStreams: () => monitor.tablesWithStreams().length > 0,
+      nodes: async () => (await monitor.nodes()).nodes,
+      fail: (error) => this.#runtime.fail(error),
     });
   }
 
@@ -272,6 +295,10 @@ class CoveyNode implements RunningNode {
       throw error;
     });
   }
+}
+
+function replicaSizes({ replication }: ClusterServices): Promise<number[]> {
+  return Promise.all(Array.from(replication.replicas(), ({ partition }) => replication.bytesOf(partition)));
 }
 
 /** Constructs the node. Closes the data directory if that fails. */

@@ -66,6 +66,7 @@ export interface EndpointsOptions extends ProcessContext {
   readonly topology: () => TopologyAdmin | undefined;
   /** Returns undefined until the node belongs to a cluster. */
   readonly monitor: () => ClusterMonitor | undefined;
+  readonly splitAdvice: () => Promise<string | undefined>;
 }
 
 /** Poll interval while waiting for gRPC requests to finish. */
@@ -293,6 +294,7 @@ export class Endpoints {
         return cluster && monitor && new BackupAdmin(this.#options.config, cluster, monitor);
       },
       monitor: this.#options.monitor,
+      splitAdvice: this.#options.splitAdvice,
       regions: () => services()?.database.regions,
       subscriptions: subscriptionList(clock, () =>
         requireCluster(services()).database.subscriptions.statuses(),

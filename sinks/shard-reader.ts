@@ -66,14 +66,15 @@ export class ShardReader {
   async read(limit: number): Promise<ChangeEvent[]> {
     const { cluster, assignment } = this.#task;
     this.#isDue = false;
+    const request = { Limit: limit, CoveyFollowsSplits: true };
     let page: { readonly Records: readonly StreamRecordJson[]; readonly NextShardIterator?: string };
     try {
       this.#iterator ??= await this.#newIterator();
-      page = await cluster.request("GetRecords", { ShardIterator: this.#iterator, Limit: limit });
+      page = await cluster.request("GetRecords", { ...request, ShardIterator: this.#iterator });
     } catch (error) {
       if (!(error instanceof CoveyError) || error.code !== "ExpiredIteratorException") throw error;
       this.#iterator = await this.#newIterator();
-      page = await cluster.request("GetRecords", { ShardIterator: this.#iterator, Limit: limit });
+      page = await cluster.request("GetRecords", { ...request, ShardIterator: this.#iterator });
     }
     const last = page.Records.at(-1);
     this.#iterator = page.NextShardIterator;

@@ -245,7 +245,8 @@ export class StreamReader {
     try {
       shard.iterator ??= await this.#resume(shard);
       const askedAtMs = Date.now();
-      const page = await this.#api.call("GetRecords", { ShardIterator: shard.iterator }, this.#signal);
+      const request = { ShardIterator: shard.iterator, CoveyFollowsSplits: true };
+      const page = await this.#api.call("GetRecords", request, this.#signal);
       const records = page.Records ?? [];
       shard.iterator = page.NextShardIterator ?? undefined;
       this.#advance(shard, records, askedAtMs);

@@ -4,6 +4,7 @@ import { FailoverClient } from "../admin/failover-client.js";
 import { CommandError, type CommandContext } from "../command-context.js";
 import { Connection } from "../connection.js";
 import { counted, formatBytes, formatDuration } from "../format.js";
+import { splitAdvice } from "../health/findings.js";
 import { describeWarnings } from "../inspect/status.js";
 import { isAtRest, untilEnded, type ChangeOptions } from "./member-change.js";
 
@@ -77,9 +78,8 @@ async function follow(
   const after = await untilEnded(cluster, hasEnded, timeout, context);
   const joining = after.members.some(({ state }) => state === "joining");
   const rebalance = joining ? ['Nothing has moved, because a node is joining. Run "covey rebalance".'] : [];
-  const again = after.needsSplit === true ? '; for this many nodes, run "covey split" again' : "";
-  context.print(describeWarnings(rebalance));
-  context.print(`the cluster has ${counted(after.partitions.length, "partition")}${again}\ndone\n`);
+  context.print(describeWarnings([...rebalance, ...splitAdvice(after)]));
+  context.print(`the cluster has ${counted(after.partitions.length, "partition")}\ndone\n`);
 }
 
 async function cancel(
@@ -93,6 +93,9 @@ async function cancel(
   if (before.split === undefined && epoch === before.epoch) return context.print("no split is under way\n");
   const hasEnded = (topology: Topology): boolean =>
     topology.epoch >= epoch && topology.split?.isCanceled !== true;
-  const { partitions } = await untilEnded(cluster, hasEnded, timeout, context);
-  context.print(`the split is canceled, and the cluster has ${counted(partitions.length, "partition")}\n`);
+  const after = await untilEnded(cluster, hasEnded, timeout, context);
+  context.print(describeWarnings(splitAdvice(after)));
+  context.print(
+    `the split is canceled, and the cluster has ${counted(after.partitions.length, "partition")}\n`,
+  );
 }

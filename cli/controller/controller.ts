@@ -132,8 +132,6 @@ export class Controller {
         return;
       case "rebalance":
         return commit(node, { change: "rebalance" });
-      case "split":
-        return split(node);
       case "decommission":
         return commit(node, { change: "decommission", node: decision.member.name });
       case "setReplicas":
@@ -170,11 +168,6 @@ async function commit(node: Pick<AdminClient, "call">, change: RouteInput<"plan"
   await node.call("commit", { ...change, planId });
 }
 
-async function split(node: Pick<AdminClient, "call">): Promise<void> {
-  const { basedOn } = await node.call("planSplit", {});
-  await node.call("startSplit", { basedOn });
-}
-
 /** Rethrows any error that is a bug. */
 function expected(error: unknown): Error {
   if (error instanceof CommandError || error instanceof ApiError) return error;
@@ -190,8 +183,6 @@ function describe(decision: Decision, { replicas }: WorkloadView): string {
       return `waiting: ${reason}`;
     case "rebalance":
       return `rebalance: ${reason}`;
-    case "split":
-      return `split the partitions: ${reason}`;
     case "decommission":
       return `decommission ${decision.member.name}: ${reason}`;
     case "setReplicas":

@@ -163,7 +163,6 @@ function clusterOf(
     replicasMin: Math.min(...topology.partitions.map(({ replicas }) => replicas.length)),
     isMoving: !isAtRest(topology),
     isSplitting: topology.split !== undefined,
-    needsSplit: topology.needsSplit === true,
     withoutMajority: lostMajority.partitions.length + (lostMajority.systemGroup ? 1 : 0),
     disk: Math.max(...Array.from(readings.values(), ({ load }) => load.diskBytesUsed / load.diskBytes)),
   };

@@ -49,7 +49,6 @@ export function policyOf(annotations: Readonly<Record<string, string>>): Policy 
     upAfterMs,
     downAfterMs: Math.max(upAfterMs, read("down-after", TIME) ?? 900_000),
     replaceAfterMs: read("replace-after", TIME),
-    maySplit: read("split", SWITCH) ?? false,
     isPaused: read("paused", SWITCH) ?? false,
   };
   if ((policy.maxPods ?? pods) < pods) throw new CommandError("covey/max-pods must not be below covey/pods");

@@ -41,7 +41,7 @@ type Topology = Pick<
   | "replicationFactor"
   | "clusterVersion"
   | "split"
-  | "needsSplit"
+  | "splitAdvice"
 >;
 type ClusterNode = Nodes["nodes"][number];
 
@@ -130,15 +130,9 @@ export function troublesOf(findings: readonly Finding[], nodes: readonly unknown
   return isLarge(nodes) ? shorten(troubles) : worstFirst(troubles);
 }
 
-/** Returns a sentence that suggests a split, if the cluster needs one. */
-export function splitAdvice({
-  needsSplit,
-  partitions,
-}: Pick<Topology, "needsSplit" | "partitions">): string[] {
-  if (needsSplit !== true) return [];
-  return [
-    `With ${counted(partitions.length, "partition")}, the nodes cannot share the load evenly. Run "covey split".`,
-  ];
+/** Returns what the cluster says about its need for a split, if it has one. */
+export function splitAdvice({ splitAdvice: advice }: Pick<Topology, "splitAdvice">): string[] {
+  return advice === undefined ? [] : [advice];
 }
 
 function nodeTroubles(cluster: Nodes, topology: Topology, up: readonly Reachable[]): Trouble[] {

@@ -1,7 +1,7 @@
 /** Says what a split would take, or why it cannot begin. */
 import type { Epoch, NodeId, PartitionId } from "../../core/ids.js";
 import { sum } from "../../core/lists.js";
-import { parentOf, PARTITIONS_MAX } from "../../core/partition-map.js";
+import { parentOf } from "../../core/partition-map.js";
 import { stayingMembers, type Topology } from "../../ring/topology.js";
 import { refused, type Refused } from "./refusal.js";
 import { countAfterSplit } from "./split-change.js";
@@ -14,8 +14,6 @@ const SEAL_MS = 300;
 const BYTES_PER_MS = 10_000;
 /** A twin takes as much space as its parent, and compactions as much again. */
 const ROOM_FACTOR = 2;
-/** A split is suggested below this many partitions per node. Shares cannot be even with fewer. */
-const PARTITIONS_PER_NODE_MIN = 3;
 
 export interface SplitPlan {
   readonly kind: "plan";
@@ -40,11 +38,6 @@ export interface SplitContext {
 /** Returns the free space that a node needs for twins of replicas of this size. */
 export function roomForTwins(bytes: number): number {
   return ROOM_FACTOR * bytes;
-}
-
-/** Whether the cluster has too few partitions for its nodes, and may have more. */
-export function needsSplit(nodeCount: number, partitionCount: number): boolean {
-  return nodeCount > 1 && partitionCount < Math.min(PARTITIONS_MAX, PARTITIONS_PER_NODE_MIN * nodeCount);
 }
 
 export function planSplit(

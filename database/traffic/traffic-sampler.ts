@@ -11,6 +11,7 @@ import type { PartitionRouter } from "../../replication/partitions.js";
 import { schemaOf } from "../tables/query-range.js";
 import { isGlobalIndex, type TableDefinition, type TableIndex } from "../tables/table-definition.js";
 import { SpaceSaving } from "./space-saving.js";
+import { UnknownStreamReaders } from "./stream-readers.js";
 
 const ONE_IN = 16;
 /** This many accesses of each window are all counted, because a sample of a quiet node would show nothing. */
@@ -68,6 +69,7 @@ class Window {
 export class TrafficSampler {
   /** The exact number of accesses since the node started, indexed by partition. */
   readonly accesses: number[] = [];
+  readonly unknownStreamReaders: UnknownStreamReaders;
   readonly #partitions: Pick<PartitionRouter, "current">;
   readonly #clock: Clock;
   readonly #random: Random;
@@ -81,6 +83,7 @@ export class TrafficSampler {
     this.#partitions = partitions;
     for (const partition of partitions.current.map.all) this.accesses[partition] = 0;
     this.#clock = clock;
+    this.unknownStreamReaders = new UnknownStreamReaders(clock);
     this.#random = random;
     this.#current = new Window(clock.monotonicMs());
     this.#previous = new Window(this.#current.startMs - WINDOW_MS);

@@ -102,9 +102,6 @@ controller:
   # machine, the volume is deleted, and the new pod copies its data from the others.
   # @schema { pattern: "^([1-9][0-9]*[smhd])?$" }
   replaceAfter: ""
-  # Double the number of partitions whenever there are fewer than three per node. This cannot be undone. Upgrade the readers
-  # of streams first (docs/operations.md).
-  split: false
   # Resources of each of the controller's two containers, and of the Job that creates the Secret.
   # @schema { $ref: "#/definitions/resources" }
   resources:

@@ -2,7 +2,7 @@
 import type { Identities } from "../../access/identities/identities.js";
 import type { Caller } from "../../access/principal.js";
 import type { Refused } from "../../cluster/changes/refusal.js";
-import { needsSplit } from "../../cluster/changes/split-plan.js";
+import { nameSome, needsSplit } from "../../cluster/changes/split-policy.js";
 import type { ChangeOutcome } from "../../cluster/changes/topology-change.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import { CoveyError } from "../../core/errors.js";
@@ -21,8 +21,6 @@ import { drainSafely } from "./safe-drain.js";
 
 const RESEAL_STEP_MS = 1_000;
 const STORE_WAIT_MS = 30_000;
-/** A warning names at most this many tables. */
-const NAMED_MAX = 5;
 
 /** A handler's return type. The metrics handler returns an encoded buffer, which concurrent scrapes can share. */
 type Result<Name extends RouteName> = Name extends "metrics" ? Buffer : RouteOutput<Name>;
@@ -54,6 +52,8 @@ export interface AdminServices {
   readonly secrets: Pick<SecretLoader, "report" | "rewrap"> | undefined;
   /** Returns undefined until the node belongs to a cluster. */
   readonly topology: () => TopologyAdmin | undefined;
+  /** Resolves to sentences if the cluster needs a split. */
+  readonly splitAdvice: () => Promise<string | undefined>;
   /** Returns undefined until the node belongs to a cluster. */
   readonly backups: () => BackupAdmin | undefined;
   /** Returns undefined until the node belongs to a cluster. */
@@ -125,12 +125,14 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
       const change = () => monitor().drainMember({ node, draining });
       return draining ? drainSafely(force, () => monitor().judgeStop(node), change) : change();
     },
-    topology: () => {
+    topology: async () => {
+      const splitAdvice = await services.splitAdvice();
       const view = topology().view();
       const staying = view.members.filter(({ state }) => state !== "leaving");
       return {
         ...view,
         needsSplit: view.split === undefined && needsSplit(staying.length, view.partitions.length),
+        splitAdvice,
         // `covey dev` has one replica by design, and cannot add the nodes that the warnings would ask for.
         ...(services.dev && { warnings: [] }),
       };
@@ -210,9 +212,8 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
 
 function streamWarnings(tables: readonly string[]): string[] {
   if (tables.length === 0) return [];
-  const names = tables.slice(0, NAMED_MAX).join(", ") + (tables.length > NAMED_MAX ? ", …" : "");
   return [
-    `The streams of ${names} get new shards. A reader that does not follow them must be upgraded first, or restarted afterwards: see "Split the partitions" in "covey docs operations".`,
+    `The streams of ${nameSome(tables)} get new shards. A reader that does not follow them must be upgraded first, or restarted afterwards: see "Split the partitions" in "covey docs operations".`,
   ];
 }
 

@@ -1,5 +1,6 @@
 /** Builds the cluster monitor, and this node's responses to the polls of all monitors. */
 import { totalmem } from "node:os";
+import { NAMED_MAX } from "../../cluster/changes/split-policy.js";
 import { SYSTEM_PARTITION } from "../../core/ids.js";
 import type { Member } from "../../gossip/wire/member.js";
 import { keptHints } from "../../replication/kept-hints.js";
@@ -109,6 +110,8 @@ class OwnReport implements Own {
         busiestReplicas: this.#options.work.report().replicas,
         kernelBootId: directory.machineBoot,
         openFilesMax,
+        splitPolicy: config.splitPolicy,
+        unknownStreamReaders: services.database.inspector.tablesWithUnknownReaders().slice(-NAMED_MAX - 1),
         security: {
           verifiesSignatures: config.auth === "verify",
           usesTls: tls !== undefined,

@@ -3,6 +3,7 @@
  * configuration file, the help text and docs/configuration.md are all derived from this table.
  */
 import { z } from "zod";
+import { SPLIT_POLICIES } from "../../cluster/changes/split-policy.js";
 import { DEFAULT_BACKGROUND_PERCENT } from "../../core/background.js";
 import { ACCOUNT_ID_PATTERN, DEFAULT_ARN_SCOPE, REGION_PATTERN, type ArnScope } from "../../core/ids.js";
 import { PARTITIONS_MAX } from "../../core/partition-map.js";
@@ -132,7 +133,7 @@ const cluster = {
       kind: "integer",
       placeholder: "number",
       expected: "a power of two from 1 to 1024",
-      summary: "Number of partitions of a new cluster; only `covey split` changes it later",
+      summary: "Number of partitions of a new cluster; only a split changes it later",
       defaultText: "8 for one node, 64 for up to 8, 128 for up to 16, and so on, counting all `cores`",
       cost: "More partitions spread load and recovery more evenly over many nodes, but cost memory and open files on each node, and each stream has one shard per partition. A cluster needs about three partitions per node, and can double their number while it runs, but never lower it; see [Choose the number of partitions](operations.md#choose-the-number-of-partitions).",
     },
@@ -142,6 +143,10 @@ const cluster = {
     summary: "Number of replicas of each partition in a new cluster",
     defaultText: "3",
     cost: "3 replicas survive the loss of one machine, 5 the loss of two. Each replica costs disk space, and CPU for every write. A cluster with fewer machines keeps one replica on each, and adds more as machines join. To change it later, run `covey set-replication-factor`.",
+  }),
+  splitPolicy: choice(SPLIT_POLICIES, "automatic", {
+    summary: "Whether the cluster doubles its partitions by itself when they are too few or too large",
+    cost: "`automatic`: it does, unless a program that may not follow new shards reads a stream. `always`: it does even then. `manual`: only `covey split` does. The strictest node's setting counts. See [Split the partitions](operations.md#split-the-partitions).",
   }),
   joinPolicy: choice(["automatic", "manual"], "automatic", {
     summary: "Whether a node that joins receives its share of the partitions immediately",

@@ -103,6 +103,8 @@ export interface StoreFiles {
 export interface Tuning {
   /** See `JobContext`. */
   readonly jobPollMsMax?: number;
+  /** See `AutomaticSplit`. */
+  readonly splitTimes?: { readonly pollMs: number; readonly settleMs: number; readonly watchMs: number };
   readonly replication?: Partial<ReplicationSettings>;
   /** See `neighborsOf` and `OnDemandLinks`. */
   readonly meshNodesMax?: number;

@@ -275,7 +275,7 @@ describe("covey doctor, with three replicas", () => {
 });
 
 it("covey doctor suggests splitting partitions if there are too few, and the health summary mentions a split in progress", () => {
-  const findings = findingsFor(cluster(), { ...TOPOLOGY, needsSplit: true });
+  const findings = findingsFor(cluster(), { ...TOPOLOGY, splitAdvice: 'Run "covey split".' });
   expect(findings.find(({ message }) => message.includes('"covey split"'))?.level).toBe("warning");
   const split = { count: 16, isCanceled: false, waitingFor: "" };
   expect(healthOf(cluster(), { ...TOPOLOGY, split })).toEqual({

@@ -65,11 +65,11 @@ it("covey split keeps waiting if a node still reports the topology from before t
 
 it("covey split says if one split was not enough", async () => {
   nodes.routes.set("/topology/split/start", () => {
-    void nodes.set("a", topology(20, 8, { needsSplit: true }));
+    void nodes.set("a", topology(20, 8, { splitAdvice: "They are too few." }));
     return { epoch: 8 };
   });
   await run({ yes: true });
-  expect(output).toMatch(/8 partitions; for this many nodes, run "covey split" again\ndone\n$/);
+  expect(output).toMatch(/They are too few.\nthe cluster has 8 partitions\ndone\n$/);
 });
 
 it("covey split says that an interruption does not stop the split", async () => {

@@ -21,7 +21,7 @@ service:
 backups:
   bucket: mine
   s3: { endpoint: "http://minio.storage:9000", region: eu-west-1, existingSecret: s3-key }
-controller: { replaceAfter: 30m, split: true }
+controller: { replaceAfter: 30m }
 autoscaling: { enabled: true }
 sinks:
   hook:

@@ -193,11 +193,6 @@ describe("the Helm chart", needs("helm"), () => {
     expect(ofKind(more, "Deployment")).not.toEqual(ofKind(standard, "Deployment"));
   });
 
-  it("lets the controller split partitions only if controller.split is set", () => {
-    expect(statefulSetOf(standard).metadata!.annotations).not.toHaveProperty("covey/split");
-    expect(statefulSetOf(full).metadata!.annotations).toMatchObject({ "covey/split": "true" });
-  });
-
   it("runs its only Job as a pre-install and pre-upgrade hook, so that it cannot block --wait or an upgrade", () => {
     const hooks = full.filter(
       ({ metadata }) => metadata.annotations?.["helm.sh/hook"] === "pre-install,pre-upgrade,pre-rollback",

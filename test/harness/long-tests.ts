@@ -70,6 +70,10 @@ export const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "counts the links of 24 real nodes and what they send, and kills one under load",
     tasks: () => each(filesMatching("long/large-cluster.test.ts"), "alone"),
   },
+  "unattended-growth": {
+    summary: "grows a cluster from 3 to 24 real nodes under writes, with no command but starting them",
+    tasks: () => each(filesMatching("long/unattended-growth.test.ts"), "alone"),
+  },
   fuzz: {
     summary: "feeds every parser of untrusted bytes with inputs that a coverage-guided fuzzer makes",
     whole: script("fuzz", "test/fuzz/main.ts", "cluster"),

@@ -321,6 +321,8 @@ export class LocalNodes {
   #command(i: number): NodeCommand {
     const { environment = {}, nodeFlags = [], program, tuning, wrapper } = this.#options;
     const settings = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
+    // Tests choose few partitions to be cheap, and count on that number.
+    if ((program?.(i) ?? MAIN) === MAIN) settings.unshift("COVEY_SPLIT_POLICY=manual");
     if (tuning !== undefined) settings.push(`TEST_COVEY_TUNING=${JSON.stringify(tuning)}`);
     // Unset NODE_EXTRA_CA_CERTS, or Node.js would parse those certificates on every start.
     return [

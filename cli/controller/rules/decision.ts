@@ -48,11 +48,7 @@ export function decide(situation: Situation<Cluster | NoCluster>): Decision {
     unsettled(known),
   ].filter((decision) => decision !== undefined);
   const first = decisions.find(({ kind }) => kind !== "wait") ?? decisions[0];
-  if (first !== undefined) return first;
-  // A split holds up every other step, so it comes last.
-  if (policy.maySplit && cluster.needsSplit)
-    return { kind: "split", reason: "there are too few for the nodes" };
-  return { kind: "rest", reason: wanted.reason };
+  return first ?? { kind: "rest", reason: wanted.reason };
 }
 
 /** Returns the notes to store before the decision is carried out. */

@@ -29,8 +29,6 @@ export interface Cluster {
   readonly replicasMin: number;
   readonly isMoving: boolean;
   readonly isSplitting: boolean;
-  /** It has too few partitions for its nodes, and its cluster version allows a split. */
-  readonly needsSplit: boolean;
   /** Number of replica groups that have lost their majority. */
   readonly withoutMajority: number;
   /** Utilization of the fullest disk, from 0 to 1. */
@@ -109,8 +107,6 @@ export interface Policy {
   readonly downAfterMs: number;
   /** Undefined for never. */
   readonly replaceAfterMs: number | undefined;
-  /** Whether to split the partitions when there are too few. */
-  readonly maySplit: boolean;
   readonly isPaused: boolean;
 }
 
@@ -136,7 +132,7 @@ export interface Situation<View = Cluster> {
 }
 
 export type Decision = { readonly reason: string } & (
-  | { readonly kind: "rest" | "wait" | "rebalance" | "split" }
+  | { readonly kind: "rest" | "wait" | "rebalance" }
   | { readonly kind: "setReplicas"; readonly replicas: number }
   | { readonly kind: "decommission"; readonly member: Member }
   /** An eviction respects the PodDisruptionBudget. A forced deletion does not wait for the pod's machine. */

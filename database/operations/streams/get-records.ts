@@ -21,6 +21,8 @@ import { notFound, shardId, streamOfArn, trimmed, mapWith } from "./stream-looku
 interface GetRecordsRequest {
   readonly ShardIterator: string;
   readonly Limit?: number;
+  /** Set by a reader that goes on with the children of a closed shard, so that it does not hold up splits (L23). */
+  readonly CoveyFollowsSplits?: boolean;
 }
 
 const LIMIT_MAX = 1_000;
@@ -37,6 +39,7 @@ export const getRecords: Operation<GetRecordsRequest> = {
     {
       ShardIterator: { kind: "string", required: true, lengthMax: 2048 },
       Limit: { kind: "integer", javaType: "Integer", min: 1 },
+      CoveyFollowsSplits: { kind: "boolean" },
     },
     { steps: "streams" },
   ),
@@ -54,13 +57,15 @@ export const getRecords: Operation<GetRecordsRequest> = {
         `One or more parameter values were invalid: Limit should be less than or equal to ${LIMIT_MAX}`,
       );
     }
-    const { partitions, clock, config, meter } = services;
+    const { partitions, clock, config, meter, traffic } = services;
     const iterator = decodeShardIterator(text, clock.wallMs());
     const { partition, depth, from } = iterator;
     const found = streamOfArn(iterator.arn, services);
     const map = found && (await mapWith(iterator, services));
     if (found === undefined || map === undefined) throw notFound("Stream");
     const { table, stream, arn } = found;
+    if (request.CoveyFollowsSplits !== true && stream.disabledAtMs === undefined)
+      traffic.unknownStreamReaders.note(table.id);
 
     const read = async (start: StreamPoint, count: number, consistency: Consistency): Promise<StreamPage> => {
       const page = encodeReadRequest({

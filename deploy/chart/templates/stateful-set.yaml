@@ -15,9 +15,6 @@ metadata:
     {{- end }}
     covey/replace-after: {{ quote . }}
     {{- end }}
-    {{- if .Values.controller.split }}
-    covey/split: "true"
-    {{- end }}
     {{- with .Values.autoscaling }}
     covey/target-disk: "{{ .targetDisk }}"
     {{- if .enabled }}

@@ -61,6 +61,13 @@ export const nodeDetails = z.object({
     .describe(
       "How far the cluster's clocks have jumped ahead, while expiry still ignores that; otherwise 0.",
     ),
+  splitPolicy: z.enum(["automatic", "always", "manual"]).optional().describe("The node's setting."),
+  unknownStreamReaders: z
+    .array(z.string())
+    .optional()
+    .describe(
+      "Some of the tables whose streams were read in the last hour by a program that may not follow a split.",
+    ),
   lacksVectorMemory: z
     .boolean()
     .optional()

@@ -82,6 +82,10 @@ export const view = z.object({
     .boolean()
     .optional()
     .describe("The nodes have too few partitions to share the load evenly, and no split is under way."),
+  splitAdvice: z
+    .string()
+    .optional()
+    .describe("Why the cluster needs more partitions, and what the split waits for."),
   split: z
     .object({
       count: count.describe("The number of partitions when it is done."),

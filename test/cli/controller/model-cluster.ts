@@ -325,7 +325,6 @@ export class ModelCluster {
         replicasMin,
         isMoving,
         isSplitting: false,
-        needsSplit: false,
         withoutMajority,
         disk,
       },

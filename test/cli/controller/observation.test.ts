@@ -79,13 +79,12 @@ it("the controller counts a node as lagging if it lacks what others had committe
   expect(await behindAt(30, 29, 15)).toEqual([false, false, true]);
 });
 
-it("the controller detects a running partition split, and the need for one", async () => {
+it("the controller detects a running partition split", async () => {
   const clusterWith = async (view: NonNullable<StandInTopology["view"]>) => {
     await setAll({ ...topology(7, 3), view });
     return ((await observer().observe(SET)) as Observation).cluster;
   };
-  expect(await clusterWith({ needsSplit: true })).toMatchObject({ needsSplit: true, isSplitting: false });
-  expect(await clusterWith({})).toMatchObject({ needsSplit: false });
+  expect(await clusterWith({})).toMatchObject({ isSplitting: false });
   const split = { count: 2, isCanceled: false, waitingFor: "" };
   expect(await clusterWith({ split })).toMatchObject({ isSplitting: true });
 });

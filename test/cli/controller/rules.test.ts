@@ -42,7 +42,6 @@ function decideFor(
       replicasMin: 3,
       isMoving: false,
       isSplitting: false,
-      needsSplit: false,
       withoutMajority: 0,
       disk: 0,
       ...cluster,
@@ -114,14 +113,3 @@ it.each<[Decision["kind"], string, LastPod]>([
     });
   },
 );
-
-it("the controller splits partitions only if splitting is enabled, the cluster has too few, and no other work is pending", () => {
-  const told = { "covey/pods": "4", "covey/split": "true" };
-  const needsSplit = true;
-  expect(decideFor(told, { member: {} }, { needsSplit }).kind).toBe("split");
-  expect(decideFor(told, { member: {} }).kind).toBe("rest");
-  expect(decideFor({ "covey/pods": "4" }, { member: {} }, { needsSplit }).kind).toBe("rest");
-  expect(decideFor(told, { member: {} }, { needsSplit, isMoving: true }).kind).toBe("wait");
-  expect(decideFor(told, { member: { problem: "dead" } }, { needsSplit }).kind).toBe("wait");
-  expect(decideFor(told, { member: {}, pod: { revision: "old" } }, { needsSplit }).kind).toBe("evict");
-});

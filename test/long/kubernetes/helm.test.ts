@@ -40,7 +40,7 @@ beforeAll(async () => {
       metadata: { name: "s3" },
       stringData: S3_ENVIRONMENT,
     });
-    const settings = { ...SMALL, partitions: 16 };
+    const settings = { ...SMALL, partitions: 16, splitPolicy: "manual" };
     values = { ...common, settings, backups: { bucket: BUCKET, s3: { endpoint, existingSecret: "s3" } } };
     await release.helm("install", { ...values, settings: { ...settings, cores: NODES_PER_POD } });
     await release.covey("table", "create", TABLE, "--key", "id:S");

@@ -56,8 +56,11 @@ it("a release of 0.2.0 is upgraded, grown and split while clients write", LONG_S
     );
   });
   await report.step("grow to 5 pods, and split the partitions", async () => {
-    await release.helm("upgrade", { pods: 5, controller: { split: true } });
-    expect((await release.topology()).partitions).toHaveLength(2 * SMALL.partitions);
+    await release.helm("upgrade", { pods: 5 });
+    await until("the partitions have doubled", async () => {
+      const { partitions, split } = await release.topology();
+      return partitions.length === 2 * SMALL.partitions && split === undefined;
+    });
     await release.expectPods(5);
   });
   expect(report.disrupted, "steps in which requests failed, although none should").toEqual([]);

@@ -23,6 +23,7 @@ const SERVICES: AdminServices = {
   topology: () => undefined,
   backups: () => undefined,
   monitor: () => undefined,
+  splitAdvice: () => Promise.resolve(undefined),
   keys: () => undefined,
   verifications: () => undefined,
   restore: () => undefined,
