@@ -54,7 +54,9 @@ export async function startMongo(program: string, count: number): Promise<Server
       await documents.insertMany(items.map((item) => ({ ...idOf(item), ...item })));
     },
     open: async (request) => ({
-      perform: async () => void (await request.mongo!(documentsOf(request.table), ++requests, client)),
+      perform: async () => {
+        await request.mongo!(documentsOf(request.table), ++requests, client);
+      },
       close: () => undefined,
     }),
     cpuMicroseconds: async () => cpuMicrosecondsOf(children.map((child) => child.pid!)),

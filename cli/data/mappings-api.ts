@@ -36,7 +36,7 @@ export class MappingsApi {
       const page = await this.#call<{ EventSourceMappings: Mapping[]; NextMarker?: string }>(
         "ListEventSourceMappings",
         "GET",
-        `${MAPPINGS}?${query}`,
+        `${MAPPINGS}?${query.toString()}`,
       );
       all.push(...page.EventSourceMappings);
       Marker = page.NextMarker;

@@ -31,7 +31,7 @@ export interface HostedFunction {
   /** Resolves once the handler is loaded, or else to the reason why it is not. */
   readonly problem: Promise<string | undefined>;
   /** Lets the calls in flight finish. */
-  stop(): Promise<void>;
+  readonly stop: () => Promise<void>;
 }
 
 /** Resolves once the worker has found the function's triggers, or it is clear that the function cannot run. */

@@ -77,7 +77,7 @@ export class PageBuilder implements Page {
   /** Copies what the page has kept of its rows, so that the cache can have their memory back. */
   detach(): void {
     const items = this.items.splice(this.#detachedCount);
-    if (items.length > 0) this.items.push(...copyOfPage({ ...this, items }).items);
+    if (items.length > 0) this.items.push(...copyOfPage({ ...(this as Page), items }).items);
     this.#detachedCount = this.items.length;
     this.previousKey &&= Buffer.from(this.previousKey);
     this.lastKey &&= Buffer.from(this.lastKey);

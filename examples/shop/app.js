@@ -7,7 +7,7 @@ import {
   Code,
   FilterCriteria,
   FilterRule,
-  Function,
+  Function as LambdaFunction,
   Runtime,
   StartingPosition,
 } from "aws-cdk-lib/aws-lambda";
@@ -38,7 +38,7 @@ const orders = new TableV2(stack, "Orders", {
 
 /** Calls a handler for each item of the table that matches `NewImage`, and lets it write to that table. */
 function onChange(id, handler, table, NewImage) {
-  const fn = new Function(stack, id, {
+  const fn = new LambdaFunction(stack, id, {
     runtime: Runtime.NODEJS_22_X,
     code: Code.fromAsset(fileURLToPath(new URL("handlers", import.meta.url))),
     handler,

@@ -64,7 +64,10 @@ export class FunctionProcess {
     const { command, directory: cwd, environment, onWarning, onOutput } = this.#settings;
     try {
       const address = await this.#api.listen(0);
-      if (this.#isEnded) return void this.#api.close(STOPPED);
+      if (this.#isEnded) {
+        this.#api.close(STOPPED);
+        return undefined;
+      }
       const env = { ...environment(), AWS_LAMBDA_RUNTIME_API: address };
       this.#group = spawnGroup(command, { cwd, env }, onWarning, onOutput);
       this.#group.leader.once("exit", (code, signal) => this.#end(exitError(code, signal)));

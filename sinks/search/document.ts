@@ -31,7 +31,7 @@ const METADATA_FIELDS: ReadonlySet<string> = new Set([
 
 /** Returns the URL-encoded key values joined by a slash, or their hash if that would be too long. */
 export function documentId(keys: readonly NativeValue[]): string {
-  const id = keys
+  const id = (keys as readonly (string | number | bigint | DecimalNumber | Uint8Array)[])
     .map((key) =>
       encodeURIComponent(key instanceof Uint8Array ? Buffer.from(key).toString("base64") : String(key)),
     )

@@ -68,7 +68,11 @@ export class IndexApi {
   /** Resolves to the outcome of each write. Rejects if a failure concerns the whole index. */
   async write(writes: readonly Write[], signal: AbortSignal): Promise<readonly Outcome[]> {
     const actions = writes.map((write) => this.#linesOf(write));
-    const bounds = { countMax: REQUEST_WRITES_MAX, bytesMax: REQUEST_BYTES_MAX, bytesOf: Buffer.byteLength };
+    const bounds = {
+      countMax: REQUEST_WRITES_MAX,
+      bytesMax: REQUEST_BYTES_MAX,
+      bytesOf: (text: string) => Buffer.byteLength(text),
+    };
     const outcomes: Outcome[] = [];
     for (const group of groupsOf<string>(actions, bounds)) {
       await this.#prepare(signal);

@@ -32,7 +32,7 @@ export function checkTasks(isFresh: boolean): Task[] {
   const types = (name: string): string =>
     ` --noEmit --declaration false${cached(`--incremental --tsBuildInfoFile dist/cache/${name}.tsbuildinfo`)}`;
   return [
-    tool("types", `tsc${types("all")}`),
+    tool("types", `tsc -p tsconfig.check.json${types("source")}`),
     tool("types of the console", `tsc -p console${types("console")}`),
     tool("oxlint", "oxlint"),
     tool("eslint", `eslint . --max-warnings 0${cached("--cache --cache-location dist/cache/eslint")}`),

@@ -84,7 +84,7 @@ describe("a batch", () => {
     await db.serve();
     await db.idle();
     expect(db.calls).toHaveLength(4);
-    expect([...db.called.join("")].sort().join("")).toBe("abcdefghijklmnopqrstuvwxyz");
+    expect(db.called.join("").split("").sort().join("")).toBe("abcdefghijklmnopqrstuvwxyz");
   });
 
   it("waits for its window, unless it is full", async () => {

@@ -124,13 +124,13 @@ export function describeSearchSink(url: () => string): void {
 
     it("splits a request that is too large, and refuses only a document that is too large by itself", async () => {
       const text = "x ".repeat(CONTENT_BYTES_MAX / 6);
-      const records = [..."abcdefg"].map((pk, i) =>
-        put(pk, i + 1, { text: pk === "c" ? text.repeat(4) : text }),
-      );
+      const records = "abcdefg"
+        .split("")
+        .map((pk, i) => put(pk, i + 1, { text: pk === "c" ? text.repeat(4) : text }));
       expect(await sink.deliver(records, NEVER)).toEqual([
         { record: records[2], reason: expect.stringContaining("413") },
       ]);
-      expect(Object.keys(await index.documents()).sort()).toEqual([..."abdefg"]);
+      expect(Object.keys(await index.documents()).sort()).toEqual("abdefg".split(""));
     });
 
     it("renames attributes that have the name of a metadata field", async () => {

@@ -26,8 +26,12 @@ async function trim(): Promise<void> {
 
 it("workers share the shards, and one that stops hands its own over without repeating a record", async () => {
   const counts = [0, 0];
-  const first = await db.serve(() => void counts[0]!++);
-  await db.serve(() => void counts[1]!++);
+  const first = await db.serve(() => {
+    counts[0]!++;
+  });
+  await db.serve(() => {
+    counts[1]!++;
+  });
   await db.wait(15);
   await db.put(KEYS);
   await db.idle();

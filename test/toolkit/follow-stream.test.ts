@@ -101,7 +101,9 @@ it("following a stream retries after a connection error only if asked to, and st
   const shards = [{ id: "a", records: ["1"] }];
   await expect(follow(streamOf(shards, [reset]), {})).rejects.toBe(reset);
   const [stopper, outages] = [new AbortController(), [] as unknown[]];
-  const onOutage = (error: unknown): void => void (outages.push(error) === 2 && stopper.abort());
+  const onOutage = (error: unknown): void => {
+    if (outages.push(error) === 2) stopper.abort();
+  };
   expect(
     await follow(streamOf(shards, [reset]), { fromStart: true, signal: stopper.signal, onOutage }),
   ).toEqual(["1"]);

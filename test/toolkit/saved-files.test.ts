@@ -231,7 +231,7 @@ describe("the CSV column of the TTL attribute", () => {
 });
 
 describe("every line of a damaged file is imported, skipped for a reason, or rejected by its number", () => {
-  const text = fc.string({ unit: fc.constantFrom(...'ab é,;"{[\\\n'), maxLength: 6 });
+  const text = fc.string({ unit: fc.constantFrom(...'ab é,;"{[\\\n'.split("")), maxLength: 6 });
   /** Changes the text of a row at some place. */
   const damage = fc.record({
     at: fc.nat(),
@@ -280,7 +280,7 @@ describe("every line of a damaged file is imported, skipped for a reason, or rej
         try {
           lines = await readLines(bytes, { table, format, chunkBytes });
         } catch (error) {
-          return void expect((error as Error).message).toMatch(/nothing was imported$/);
+          return expect((error as Error).message).toMatch(/nothing was imported$/);
         }
 
         const linesAt = (number: number): Line[] =>

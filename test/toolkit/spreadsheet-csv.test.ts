@@ -90,7 +90,7 @@ it("lists, maps, sets and binary values come back if their types are given", asy
 });
 
 it("no cell starts a formula however the file is split, and an import gives the same items", async () => {
-  const unit = fc.constantFrom(...`=+-@'", ;\t\r\n\0\ufeffp1é`, "true", "null");
+  const unit = fc.constantFrom(...`=+-@'", ;\t\r\n\0\ufeffp1é`.split(""), "true", "null");
   const text = fc.string({ unit, maxLength: 6 });
   const name = text.filter((one) => one !== "" && one !== "p");
   const value = fc.oneof(

@@ -16,7 +16,7 @@ const COLUMN_TYPES = {
   ...{ S, N, B, BOOL, SS, NS, BS },
   JSON: (text) => fromPlain(shallow(parseJson(text), text)),
   // The AWS console writes a map or a list with the types of its members, but without its own.
-  DYNAMODB_JSON(text, name) {
+  DYNAMODB_JSON: (text, name) => {
     const json = shallow(parseJson(text), text);
     return itemOf({ [name]: Array.isArray(json) ? { L: json } : { M: json } }, true)[name];
   },

@@ -21,7 +21,7 @@ const NOUNS = { Role: "role", Policy: "policy", OpenIDConnectProvider: "provider
 interface Entity {
   readonly settings: Map<string, WantedSetting>;
   readonly creation: IamParameters;
-  readLive(): Promise<Map<string, LiveSetting>>;
+  readonly readLive: () => Promise<Map<string, LiveSetting>>;
 }
 
 /** Returns phases of changes and of removals. Rejects with CommandError or ApiError. */

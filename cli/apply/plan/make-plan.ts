@@ -19,7 +19,7 @@ export interface PlannedProject {
   /** As far as it is known before the plan has run. */
   readonly expected: Application;
   /** Call this after the plan has run. It has the ARNs of streams and the ids of triggers. */
-  application(): Promise<Application>;
+  readonly application: () => Promise<Application>;
 }
 
 /** Rejects with CommandError or ApiError. */

@@ -26,7 +26,7 @@ export interface WantedSetting {
 export interface LiveSetting {
   readonly value: Lines;
   /** Absent if every such resource has the setting. */
-  unset?(): Promise<unknown>;
+  readonly unset?: () => Promise<unknown>;
 }
 
 export interface Tagging {

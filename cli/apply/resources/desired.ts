@@ -6,7 +6,7 @@ import type { Project } from "../template/project.js";
 import { NESTED_STACK, type Resource, type Stack } from "../template/stack.js";
 import { Stacks } from "../template/stacks.js";
 import { Place } from "../template/template-file.js";
-import { Unknown } from "../template/value.js";
+import { stringOf, Unknown } from "../template/value.js";
 import { readFunction } from "./function.js";
 import { INLINE_POLICY_TYPES, readIdentities, type DesiredIdentities } from "./identities.js";
 import { FUNCTION, MANAGED_POLICY, Naming, PROVIDER, ROLE, TRIGGER, type Existing } from "./naming.js";
@@ -165,7 +165,7 @@ function appliedStack(
       new Place(stack.file, [], `output ${name}`),
       "its value",
     );
-    return value === undefined ? [] : [[name, String(value)] as const];
+    return value === undefined ? [] : [[name, stringOf(value)] as const];
   });
   return {
     name: stack.source.name,

@@ -1,6 +1,6 @@
 /** Evaluates CloudFormation's intrinsic functions. */
 import { isMembers, valueAt, type Place } from "./template-file.js";
-import { Unknown, unknownIn, type Value } from "./value.js";
+import { stringOf, Unknown, unknownIn, type Value } from "./value.js";
 
 const DEPTH_MAX = 100;
 /** Nested substitutions can double a text at each level. */
@@ -99,7 +99,7 @@ const FUNCTIONS: Readonly<Record<string, (call: Call) => Value>> = {
   },
   "Fn::Equals"(call) {
     const [a, b] = call.arguments(2).map(({ value }) => value);
-    return unknownIn([a, b]) ?? String(a) === String(b);
+    return unknownIn([a, b]) ?? stringOf(a) === stringOf(b);
   },
   "Fn::Not"(call) {
     const { truth } = call.arguments(1)[0]!;
@@ -191,7 +191,7 @@ function findInMap(call: Call): Value {
   if (found !== undefined) return found;
   if (all[3] !== undefined) return member(all[3], "DefaultValue").value;
   // A template need not know the cluster's region or account, so this is a mistake only where Covey needs the value.
-  return new Unknown(`Mappings has no ${keys.join(".")}`);
+  return new Unknown(`Mappings has no ${keys.map(stringOf).join(".")}`);
 }
 
 /** `Fn::And` is decided by one false condition, and `Fn::Or` by one true one, even if others are unknown. */
@@ -204,5 +204,5 @@ function decidedBy(decisive: boolean, call: Call): boolean | Unknown {
 function withStoredValues(text: string, scope: Scope): string | Unknown {
   const parts = text.split(/\{\{resolve:[\w-]+:([^{}]+)\}\}/);
   const values = parts.map((part, i) => (i % 2 ? scope.stored(part) : part));
-  return unknownIn(values) ?? values.join("");
+  return unknownIn(values) ?? values.map(stringOf).join("");
 }

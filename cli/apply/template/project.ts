@@ -5,6 +5,7 @@ import type { ArnScope } from "../../../core/ids.js";
 import { CommandError } from "../../command-context.js";
 import type { TemplateOptions } from "../application.js";
 import { isMembers, membersAt, TemplateFile, valueAt } from "./template-file.js";
+import { stringOf } from "./value.js";
 
 const STACK_NAME = /^[A-Za-z][A-Za-z0-9-]{0,127}$/;
 const SERVERLESS_STATE = "serverless-state.json";
@@ -100,7 +101,7 @@ function serverlessStack(folder: string, name: string | undefined): StackSource 
   const service = membersAt(new TemplateFile(join(folder, SERVERLESS_STATE)).content, "service");
   const { stackName, stage = "dev", region } = membersAt(service, "provider");
   return {
-    name: name ?? String(stackName ?? `${service["service"]}-${stage}`),
+    name: name ?? stringOf(stackName ?? `${stringOf(service["service"])}-${stringOf(stage)}`),
     file: new TemplateFile(join(folder, SERVERLESS_TEMPLATE)),
     isSelected: true,
     home: typeof region === "string" ? { region } : {},
@@ -140,7 +141,7 @@ function cdkStacks(folder: string, depth: number): CdkStack[] {
       /^aws:\/\/(?:unknown-account|(.+))\/(?:unknown-region|(.+))$/.exec(String(environment)) ?? [];
     return [
       {
-        name: String(valueAt(artifact, "properties", "stackName") ?? id),
+        name: stringOf(valueAt(artifact, "properties", "stackName") ?? id),
         displayName: String(displayName).replace(/ \(.*\)$/, ""),
         stage: depth === 0 ? undefined : folder,
         file: new TemplateFile(pathIn(artifact, "templateFile")),

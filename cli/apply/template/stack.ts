@@ -7,7 +7,7 @@ import { evaluate, evaluateCondition, type Scope } from "./intrinsics.js";
 import type { StackSource } from "./project.js";
 import { expandSam } from "./sam.js";
 import { membersAt, Place, TemplateFile, valueAt } from "./template-file.js";
-import { Missing, Unknown, type Value } from "./value.js";
+import { Missing, stringOf, Unknown, type Value } from "./value.js";
 
 export const NESTED_STACK = "AWS::CloudFormation::Stack";
 const NESTING_MAX = 8;
@@ -64,7 +64,7 @@ export class Stack implements Scope {
   /** Whether the resource's condition holds. */
   exists({ attributes, place }: Pick<Resource, "attributes" | "place">): boolean | Unknown {
     const name = attributes["Condition"];
-    return name === undefined || this.condition(String(name), place);
+    return name === undefined || this.condition(stringOf(name), place);
   }
 
   property({ properties, place }: Resource, name: string): Value {
@@ -164,7 +164,7 @@ export class Stack implements Scope {
     if (value instanceof Unknown) return value;
     // Such a parameter names a value in Parameter Store. On the command line, it is that value.
     const isStored = type.startsWith("AWS::SSM::Parameter::Value") && (passed === undefined || this.#parent);
-    const text = isStored ? this.stored(String(value)) : String(value);
+    const text = isStored ? this.stored(stringOf(value)) : stringOf(value);
     if (text instanceof Unknown) return text;
     const values = /List/.test(type) ? text.split(",").map((one) => one.trim()) : [text];
     if (!isStored && Array.isArray(allowed) && !values.every((one) => allowed.map(String).includes(one)))

@@ -33,3 +33,9 @@ export function unknownIn(value: unknown): Unknown | undefined {
   if (typeof value !== "object" || value === null) return undefined;
   return Object.values(value).reduce<Unknown | undefined>((first, one) => first ?? unknownIn(one), undefined);
 }
+
+/** Returns a value as text. A list is joined with commas, as CloudFormation passes it, and an object becomes JSON. */
+export function stringOf(value: unknown): string {
+  if (Array.isArray(value)) return value.map(stringOf).join(",");
+  return typeof value === "object" ? JSON.stringify(value) : String(value as Exclude<Value, object>);
+}

@@ -87,7 +87,7 @@ it("replaces, removes and adds the picked attributes, and keeps the bytes of the
       const kept = Object.entries(item).filter(([name]) => !names.includes(name));
       const expected = Object.fromEntries([...kept, ...Object.entries(changed)]);
       const replaced = picker.replace(json, changed);
-      expect(Object.entries(decodeItem(replaced)).sort()).toEqual(Object.entries(expected).sort());
+      expect(new Map(Object.entries(decodeItem(replaced)))).toEqual(new Map(Object.entries(expected)));
       expect(replaced.length).toBe(encodeItem(expected).length);
     }),
     { numRuns: 2_000 },

@@ -198,7 +198,7 @@ it.each(["shop", "cdk-stacks", "sam", "serverless"])(
     const first = await apply(path);
     const functions = first.functions.map((one) => one.name).sort();
     expect(functions).not.toEqual([]);
-    expect((await mappings()).map(({ FunctionArn }) => FunctionArn.split(":").at(-1)).sort()).toEqual(
+    expect((await mappings()).map(({ FunctionArn }) => FunctionArn.split(":").at(-1)!).sort()).toEqual(
       functions,
     );
     const roles = (await session.iam.list("ListRoles")).map((xml) => textOf(xml, "Arn"));
@@ -395,7 +395,11 @@ it("keeps a trigger's position, and a replaced or removed one while changes wait
     Renamed: trigger("Orders", { FunctionName: "other" }),
   };
   await apply(next);
-  expect((await mappings()).map((one) => [one.UUID === UUID, one["StartingPosition"]]).sort()).toEqual([
+  expect(
+    (await mappings())
+      .map((one) => [one.UUID === UUID, one["StartingPosition"]])
+      .sort(([a], [b]) => Number(a) - Number(b)),
+  ).toEqual([
     [false, "TRIM_HORIZON"],
     [true, "LATEST"],
   ]);

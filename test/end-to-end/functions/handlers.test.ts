@@ -153,7 +153,9 @@ describe("a worker", () => {
     const start = async (port: string) => {
       const dev = new Program(MAIN, [...data, port]);
       const stop = () => (dev.signal("SIGTERM"), dev.ended);
-      onTestFinished(async () => void (await stop()));
+      onTestFinished(async () => {
+        await stop();
+      });
       await dev.shown(/^covey ready/);
       return { stop, endpoint: /^DynamoDB +(\S+)/m.exec(dev.output)![1]! };
     };

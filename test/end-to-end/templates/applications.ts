@@ -49,7 +49,7 @@ export async function checkShop(template: string): Promise<void> {
     const Item = { id: { S: status }, customer: { S: "c" }, status: { S: status } };
     await client.putItem({ TableName: OrdersTable, Item });
   }
-  expect((await itemsOf(OrdersTable))!.map(({ status }) => status!.S).sort()).toEqual(["open", "shipped"]);
+  expect((await itemsOf(OrdersTable))!.map(({ status }) => status!.S!).sort()).toEqual(["open", "shipped"]);
   const { ContinuousBackupsDescription } = await client.describeContinuousBackups({ TableName: OrdersTable });
   expect(ContinuousBackupsDescription!.PointInTimeRecoveryDescription!.PointInTimeRecoveryStatus).toBe(
     "ENABLED",

@@ -181,7 +181,10 @@ it("lists by function and by stream, in pages, and forgets the triggers of a del
   const pages = [];
   for await (const page of paginateListEventSourceMappings({ client: lambda, pageSize: 2 }, {}))
     pages.push(page.EventSourceMappings!.map(({ UUID }) => UUID));
-  expect([pages.length, pages.flat().sort()]).toEqual([2, [book, mail, returns].sort()]);
+  expect([pages.length, pages.flat().map(String).sort()]).toEqual([
+    2,
+    [book, mail, returns].map(String).sort(),
+  ]);
   await expect(list({ MaxItems: 0 })).rejects.toMatchObject(INVALID);
 
   const dynamodb = new DynamoDB(config());

@@ -63,7 +63,10 @@ async function triggers(): Promise<Record<string, object>> {
   const found: Record<string, object> = {};
   for (const one of (await lambda.listEventSourceMappings({})).EventSourceMappings!) {
     const { Tags } = await lambda.listTags({ Resource: one.EventSourceMappingArn });
-    found[one.FunctionArn!.split(":").at(-1)!] = { ...one, tags: Object.entries(Tags!).sort().join(" ") };
+    found[one.FunctionArn!.split(":").at(-1)!] = {
+      ...one,
+      tags: Object.entries(Tags!).map(String).sort().join(" "),
+    };
   }
   return found;
 }

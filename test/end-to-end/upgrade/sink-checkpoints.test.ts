@@ -104,7 +104,10 @@ class Story {
       ...["--table", this.#tableName, "--name", `${this.#tableName}-hook`],
       ...(this.#fromLatest ? ["--from-latest"] : []),
     ]);
-    onTestFinished(async () => void (sink.signal("SIGKILL"), await sink.ended));
+    onTestFinished(async () => {
+      sink.signal("SIGKILL");
+      await sink.ended;
+    });
     await sink.shown(/delivering changes/);
     return async () => {
       sink.signal("SIGTERM");

@@ -8,7 +8,7 @@ const READY = { waitingFor: "", replicasWithoutVote: 0 };
 
 /** Each letter is a node, and a capital one is on the machine of the small one. "abc>abd" is in the middle of a move. */
 function placement(partitions: string[], voters = "abc", leaving = ""): Placement {
-  const nodes = [...new Set([...partitions.join("").replaceAll(">", ""), ...voters])];
+  const nodes = [...new Set(partitions.join("").replaceAll(">", "") + voters)];
   return {
     replicationFactor: 3,
     members: nodes.map((nodeId) => ({
@@ -19,7 +19,7 @@ function placement(partitions: string[], voters = "abc", leaving = ""): Placemen
       votes: voters.includes(nodeId),
     })),
     partitions: partitions.map((text) => {
-      const [replicas, next] = text.split(">").map((ids) => [...ids]);
+      const [replicas, next] = text.split(">").map((ids) => ids.split(""));
       return { phase: next ? "joint" : "stable", replicas: replicas!, next };
     }),
   };
@@ -59,9 +59,9 @@ it("a machine that holds two votes counts as one loss of both", () => {
 });
 
 it("the judgement agrees with the quorums that replication uses", () => {
-  const voters = fc.shuffledSubarray([..."abcde"], { minLength: 1 }).map((ids) => ids.join(""));
+  const voters = fc.shuffledSubarray("abcde".split(""), { minLength: 1 }).map((ids) => ids.join(""));
   const partition = fc.array(voters, { minLength: 1, maxLength: 2 }).map((sets) => sets.join(">"));
-  const down = fc.subarray([..."bcde"]);
+  const down = fc.subarray("bcde".split(""));
   fc.assert(
     fc.property(fc.array(partition, { maxLength: 3 }), down, (partitions, down) => {
       const cluster = placement(partitions, "abcde");
@@ -74,7 +74,7 @@ it("the judgement agrees with the quorums that replication uses", () => {
       const verdict = judged(cluster, Object.fromEntries(down.map((nodeId) => [nodeId, null])));
       expect(verdict.startsWith("safe")).toBe(worksWithout([...down, "a"]));
       expect(survivableLosses(cluster, (nodeId) => !down.includes(nodeId)) > 0).toBe(
-        [..."abcde"].every((nodeId) => worksWithout([...down, nodeId])),
+        "abcde".split("").every((nodeId) => worksWithout([...down, nodeId])),
       );
     }),
   );

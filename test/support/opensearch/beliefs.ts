@@ -78,7 +78,9 @@ export function describeBeliefs(url: () => string): void {
           body: JSON.stringify({ transient: { "cluster.max_shards_per_node": value } }),
         });
       await limit(1);
-      onTestFinished(async () => void (await limit(null)));
+      onTestFinished(async () => {
+        await limit(null);
+      });
       expect(await named().write("a", 1, {})).toMatchObject(
         failure(400, "validation_exception", "maximum shards"),
       );
