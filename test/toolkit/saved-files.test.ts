@@ -280,7 +280,8 @@ describe("every line of a damaged file is imported, skipped for a reason, or rej
         try {
           lines = await readLines(bytes, { table, format, chunkBytes });
         } catch (error) {
-          return expect((error as Error).message).toMatch(/nothing was imported$/);
+          expect((error as Error).message).toMatch(/nothing was imported$/);
+          return;
         }
 
         const linesAt = (number: number): Line[] =>
