@@ -115,7 +115,7 @@ export interface MachineDependencies {
   readonly outboxes?: Pick<FeedDriver, "fullness" | "delivery" | "drain">;
   /** If absent, every disk has room. */
   readonly fullNodeOf?: FullNodeOf;
-  /** Returns this node's replica of a partition. If absent, no partition can be sealed. */
+  /** Returns this node's replica of a partition. If absent, no partition can be cut over. */
   readonly replicaOf?: SplitWritesOptions["replicaOf"];
   /** Shared with this node's database. By default, cluster time is the time on `clock`. */
   readonly changeRows?: ChangeRows;

@@ -232,7 +232,7 @@ export class OpenReplicas implements TwinHost {
   }
 
   /**
-   * Whether this node is the child's only voter, and an unsafe recovery or an accepted loss has come after the seal. Only then has an
+   * Whether this node is the child's only voter, and an unsafe recovery or an accepted loss has come after the cutover. Only then has an
    * operator agreed to lose the child (L19).
    */
   #mayStartEmpty(child: PartitionId, configuration: Configuration): boolean {
@@ -240,9 +240,9 @@ export class OpenReplicas implements TwinHost {
     if (recoveryEpoch === undefined || votersOf(configuration).some((voter) => voter !== this.#context.self))
       return false;
     const range = this.get(parentOf(this.#foundingCount, child))?.loggedRange();
-    const seal =
-      range?.isForced === false ? range.seals[firstDepthOf(this.#foundingCount, child) - 1] : undefined;
-    return seal === undefined || seal.recoveryEpoch < recoveryEpoch;
+    const cutover =
+      range?.isForced === false ? range.cutovers[firstDepthOf(this.#foundingCount, child) - 1] : undefined;
+    return cutover === undefined || cutover.recoveryEpoch < recoveryEpoch;
   }
 
   #mustStartEmpty({ partition, consensus }: PartitionReplica, configuration: Configuration): boolean {

@@ -103,9 +103,9 @@ export interface PartitionRouter {
   catchUp(): Promise<void>;
   /**
    * Returns the Unix time in milliseconds at which a child in `current` was split off. It is the same on every node, and greater
-   * for each next child (L21). Throws CoveyError while an unsafe recovery has lost the record of that seal.
+   * for each next child (L21). Throws CoveyError while an unsafe recovery has lost the record of that cutover.
    */
-  sealedAtMs(child: PartitionId): number;
+  cutoverAtMs(child: PartitionId): number;
 }
 
 /** The partition has split, and the request had no effect. It is thrown when `PartitionRouter.current` shows the split. */

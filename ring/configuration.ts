@@ -10,7 +10,7 @@ export interface Configuration {
   readonly epoch: Epoch;
   /** The epoch at which the last unsafe recovery took effect, if any. Positions restart from that epoch. */
   readonly recoveryEpoch?: Epoch;
-  /** The number of seals that the topology lists for the partition. Absent if there are none. */
+  /** The number of cutovers that the topology lists for the partition. Absent if there are none. */
   readonly depth?: number;
   /**
    * A quorum needs a majority of each set. There is one set normally, and two (old and new) in a joint configuration.

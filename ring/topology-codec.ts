@@ -75,6 +75,7 @@ const documentSchema = z.object({
     1,
     TOPOLOGY_LIMITS.partitions,
   ),
+  /** The stored name of `cutoverTimes`. */
   sealTimes: list(z.int().min(0), 0, PARTITIONS_MAX).default([]),
   split: z
     .object({ id: epochSchema, count: z.int().max(PARTITIONS_MAX), openTo: z.int(), isCanceled: z.boolean() })
@@ -99,7 +100,7 @@ export function encodeTopology(topology: Topology): Uint8Array {
     votersEpoch,
     ...(topology.lineage === undefined ? {} : { lineage: topology.lineage }),
     fenced,
-    ...(topology.sealTimes.length > 0 && { sealTimes: topology.sealTimes }),
+    ...(topology.cutoverTimes.length > 0 && { sealTimes: topology.cutoverTimes }),
     split: topology.split,
     // Each row is [epoch, phase, replicas, next, target, recoveredAt]. A missing `next` or `target` is [], and trailing
     // empty fields are omitted.
@@ -127,8 +128,8 @@ export function decodeTopology(bytes: Uint8Array): Topology {
   const document = parseDocument(documentSchema, bytes, BYTES_MAX);
   const { clusterId, epoch, replicationFactor, members, voters, votersEpoch, lineage, fenced, partitions } =
     document;
-  const { sealTimes, split } = document;
-  const foundingCount = partitions.length - sealTimes.length;
+  const { sealTimes: cutoverTimes, split } = document;
+  const foundingCount = partitions.length - cutoverTimes.length;
   if (!Number.isInteger(Math.log2(foundingCount)))
     throw new FormatError("partitions", "the number of partitions is not a power of two");
   if (split !== undefined && !(partitions.length <= split.openTo && split.openTo <= split.count))
@@ -145,7 +146,7 @@ export function decodeTopology(bytes: Uint8Array): Topology {
     clusterVersion: runningVersion(document.clusterVersion),
     partitionCount: partitions.length,
     foundingCount,
-    sealTimes,
+    cutoverTimes,
     ...(split !== undefined && { split }),
     replicationFactor,
     members,

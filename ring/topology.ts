@@ -92,9 +92,9 @@ export interface Split {
   readonly id: Epoch;
   /** The number of partitions when it is done. */
   readonly count: number;
-  /** The parents of the children below this number may have begun to split. Those that have not sealed do not move (L17). */
+  /** The parents of the children below this number may have begun to split. Those that have not cut over do not move (L17). */
   readonly openTo: number;
-  /** If true, no further partition begins, and the split ends once the open ones are canceled or sealed. */
+  /** If true, no further partition begins, and the split ends once the open ones are canceled or cut over. */
   readonly isCanceled: boolean;
 }
 
@@ -104,12 +104,12 @@ export interface Topology {
   readonly epoch: Epoch;
   /** Nodes write and send nothing newer than this (S28). It never decreases. */
   readonly clusterVersion: number;
-  /** The number of partitions. Only a split changes it, by one for each seal (L13). */
+  /** The number of partitions. Only a split changes it, by one for each cutover (L13). */
   readonly partitionCount: number;
   /** The number of partitions that the cluster began with, a power of two. */
   readonly foundingCount: number;
-  /** For each child, in order, the Unix time of its seal in milliseconds. The times ascend strictly (L21). */
-  readonly sealTimes: readonly number[];
+  /** For each child, in order, the Unix time of its cutover in milliseconds. The times ascend strictly (L21). */
+  readonly cutoverTimes: readonly number[];
   readonly split?: Split | undefined;
   readonly replicationFactor: number;
   readonly members: readonly TopologyMember[];
@@ -171,7 +171,7 @@ export function initialTopology(inputs: TopologyInputs): Topology {
     clusterVersion: runningVersion(clusterVersion),
     partitionCount,
     foundingCount: partitionCount,
-    sealTimes: [],
+    cutoverTimes: [],
     replicationFactor,
     members,
     // Release 0.1.0 ignored the replication factor here. A founder that loses its store builds that topology again.
@@ -280,7 +280,7 @@ export function sameNodes(a: readonly NodeId[], b: readonly NodeId[]): boolean {
   return a.length === b.length && a.every((nodeId, i) => nodeId === b[i]);
 }
 
-/** Returns the partitions that may have begun to split and whose seal is not recorded, in the order of their seals. */
+/** Returns the partitions that may have begun to split and whose cutover is not recorded, in the order of their cutovers. */
 export function openParentsOf({ split, foundingCount, partitionCount }: Topology): PartitionId[] {
   const length = (split?.openTo ?? 0) - partitionCount;
   return Array.from({ length }, (_, i) => parentOf(foundingCount, partitionCount + i));

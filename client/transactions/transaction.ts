@@ -143,7 +143,7 @@ class Draft {
   readonly #options: actions.TransactionOptions;
   readonly #parts: Json[] = [];
   readonly #request: TransactionRequest;
-  #isSealed = false;
+  #isSubmitted = false;
   /** The commit in flight, or the one that succeeded. */
   #commit: Promise<Json> | undefined;
 
@@ -159,7 +159,7 @@ class Draft {
   }
 
   add(part: object, kind?: string): void {
-    if (this.#isSealed) throw new TypeError("a transaction cannot be changed once commit has been called");
+    if (this.#isSubmitted) throw new TypeError("a transaction cannot be changed once commit has been called");
     const { returnValuesOnConditionCheckFailure } = this.#options;
     // Deep-copy the action, because every retry must send the same request even if the caller mutates its objects
     // (T13).
@@ -168,7 +168,7 @@ class Draft {
   }
 
   commit(): Promise<Json> {
-    this.#isSealed = true;
+    this.#isSubmitted = true;
     this.#commit ??= this.#request.run(this.#options.timeoutMs).catch((error: unknown) => {
       this.#commit = undefined;
       throw error;

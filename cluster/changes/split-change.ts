@@ -1,5 +1,5 @@
 /**
- * The topology's part of a split (L13, L17). The partitions' own logs say whether a seal or a cancel came first, and these
+ * The topology's part of a split (L13, L17). The partitions' own logs say whether a cutover or a cancel came first, and these
  * changes record that.
  */
 import type { PartitionId } from "../../core/ids.js";
@@ -12,8 +12,8 @@ export type SplitChange =
   | { readonly kind: "startSplit" }
   /** Lets the parents of the children below `openTo` begin. */
   | { readonly kind: "openSplits"; readonly openTo: number }
-  /** Adds the next child, after its parent's log has sealed it. */
-  | { readonly kind: "recordSeal"; readonly child: PartitionId; readonly sealedAtMs: number }
+  /** Adds the next child, after its parent's log has cut over. */
+  | { readonly kind: "recordCutover"; readonly child: PartitionId; readonly cutoverAtMs: number }
   | { readonly kind: "cancelSplit" }
   /** Ends the split. Every open partition's log must have canceled it. */
   | { readonly kind: "endSplit" };
@@ -33,10 +33,10 @@ export function changeBySplit(topology: Topology, change: SplitChange): Topology
       if (split.isCanceled || change.openTo <= split.openTo || change.openTo > split.count)
         return refused("wrongState", `the split cannot go on to ${change.openTo} partitions`);
       return { ...topology, split: { ...split, openTo: change.openTo } };
-    case "recordSeal":
+    case "recordCutover":
       if (change.child !== topology.partitionCount || change.child >= split.openTo)
         return refused("stale", `partition ${change.child} is not the next child`);
-      return withChild(topology, change.sealedAtMs);
+      return withChild(topology, change.cutoverAtMs);
     case "cancelSplit":
       return canceled(topology);
     case "endSplit":
@@ -64,16 +64,16 @@ function start(topology: Topology): Topology | Refused {
 
 /**
  * The child begins on its parent's replicas, where the twins are, and in its recovery epoch (L12). Its time is after that of the
- * last seal, whatever the clocks say (L21).
+ * last cutover, whatever the clocks say (L21).
  */
-function withChild(topology: Topology, sealedAtMs: number): Topology {
-  const { foundingCount, partitionCount, partitions, sealTimes } = topology;
+function withChild(topology: Topology, cutoverAtMs: number): Topology {
+  const { foundingCount, partitionCount, partitions, cutoverTimes } = topology;
   const parent = parentOf(foundingCount, partitionCount);
   const configuration = { ...partitions[parent]!, epoch: partitions[parent]!.epoch + 1 };
   return {
     ...topology,
     partitionCount: partitionCount + 1,
     partitions: [...partitions.with(parent, configuration), configuration],
-    sealTimes: [...sealTimes, Math.max(sealedAtMs, (sealTimes.at(-1) ?? 0) + 1)],
+    cutoverTimes: [...cutoverTimes, Math.max(cutoverAtMs, (cutoverTimes.at(-1) ?? 0) + 1)],
   };
 }

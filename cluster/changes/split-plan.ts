@@ -10,7 +10,7 @@ import { applyChanges } from "./topology-change.js";
 
 /** Rough figures for a cluster without clients. */
 const REOPEN_MS = 1_000;
-const SEAL_MS = 300;
+const CUTOVER_MS = 300;
 const BYTES_PER_MS = 10_000;
 /** A twin takes as much space as its parent, and compactions as much again. */
 const ROOM_FACTOR = 2;
@@ -69,7 +69,7 @@ export function planSplit(
     needed.push(room);
   }
   const durationMs =
-    members.length * REOPEN_MS + parents.length * SEAL_MS + Math.max(...copied) / BYTES_PER_MS;
+    members.length * REOPEN_MS + parents.length * CUTOVER_MS + Math.max(...copied) / BYTES_PER_MS;
   const estimates = {
     bytes: sum(copied),
     diskBytes: Math.max(...needed),

@@ -31,10 +31,10 @@ export interface SplitReport {
 export interface SplitSteps {
   /** The node that should reopen its store now. */
   readonly grow?: NodeId | undefined;
-  /** To be sent to the logs of open partitions. Only the first of these can be sealed. */
+  /** To be sent to the logs of open partitions. Only the first of these can be cut over. */
   readonly commands: readonly {
     readonly partition: PartitionId;
-    readonly step: "begin" | "seal" | "cancel";
+    readonly step: "begin" | "cutover" | "cancel";
   }[];
   /** To be committed after the commands have succeeded. */
   readonly change?: SplitChange | undefined;
@@ -65,12 +65,12 @@ export function scheduleSplit(
   const [next] = open;
   const awaited =
     next === undefined ? undefined : twinsOf(next).find(({ twin }) => twin?.isComplete !== true);
-  // The next partition is always asked, because it may have been sealed by a node that then failed to record that.
+  // The next partition is always asked, because it may have been cut over by a node that then failed to record that.
   const commands = open
     .filter((partition) => partition === next || twinsOf(partition).every(({ twin }) => twin === undefined))
     .map((partition) => ({
       partition,
-      step: partition === next && !awaited ? ("seal" as const) : ("begin" as const),
+      step: partition === next && !awaited ? ("cutover" as const) : ("begin" as const),
     }));
   if (silent !== undefined) return { commands, waitingFor: `${nameOf(silent)} to reply` };
   // One node at a time, so that every partition keeps its majority.
@@ -98,7 +98,7 @@ function openedTo(topology: Topology, split: Split, reports: ReadonlyMap<NodeId,
   const { foundingCount, partitionCount, partitions } = topology;
   const loads = new Map<NodeId, number>();
   for (const [nodeId, report] of reports) {
-    // A node that has not heard of a seal does not report its halves yet.
+    // A node that has not heard of a cutover does not report its halves yet.
     const unheard = Math.max(0, partitionCount - report.partitionCount);
     loads.set(nodeId, Math.ceil(report.unswept.length / 2) + unheard);
   }

@@ -121,7 +121,7 @@ function transform(topology: Topology, change: TopologyChange): Topology | Refus
       return changeByRecovery(canceled(topology), change);
     case "startSplit":
     case "openSplits":
-    case "recordSeal":
+    case "recordCutover":
     case "cancelSplit":
     case "endSplit":
       return changeBySplit(topology, change);

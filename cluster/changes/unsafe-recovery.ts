@@ -52,7 +52,7 @@ export interface SurvivorState {
   readonly system: CopyState;
   /** The node's copies of the partitions that it belongs to. */
   readonly copies: ReadonlyMap<PartitionId, CopyState>;
-  /** The highest child whose seal is in one of the node's logs, applied or not, or 0. */
+  /** The highest child whose cutover is in one of the node's logs, applied or not, or 0. */
   readonly lastChild: PartitionId;
   /** Partitions for which the node still has data but is no longer a replica. */
   readonly leftovers: readonly PartitionId[];
@@ -85,8 +85,8 @@ export interface RecoveryPlan {
   /** Partitions with no complete copy left. They lose all their items and restart empty. */
   readonly emptied: readonly { readonly partition: PartitionId; readonly survivor: NodeId }[];
   /**
-   * Children that are sealed but not yet in the topology, and whose parent has lost its majority. They count as lost, although
-   * one keeps its items if the parent's survivor has the seal and a complete twin (L19).
+   * Children that are cut over but not yet in the topology, and whose parent has lost its majority. They count as lost, although
+   * one keeps its items if the parent's survivor has the cutover and a complete twin (L19).
    */
   readonly unrecorded: readonly PartitionId[];
   /**
@@ -140,7 +140,7 @@ export function planRecovery(
   const followers = new Map<PartitionId, readonly NodeId[]>();
   for (const [partition, configuration] of topology.partitions.entries()) {
     if (hasMajority(configuration)) continue;
-    // A child's log begins with its seal. Release 0.2.0 reports one that it could make from the parent with an empty log.
+    // A child's log begins with its cutover. Release 0.2.0 reports one that it could make from the parent with an empty log.
     const [best, ...others] = copiesOf(partition, configuration, states, isLost).filter(
       ({ lastIndex }) => lastIndex > 0 || partition < topology.foundingCount,
     );
@@ -286,7 +286,7 @@ function copiesOf(
   return [];
 }
 
-/** Seals come in order (L13). So one seal in any log proves all earlier ones, even those that no survivor has. */
+/** Cutovers come in order (L13). So one cutover in any log proves all earlier ones, even those that no survivor has. */
 function unrecordedChildren(
   { partitionCount }: Topology,
   states: ReadonlyMap<NodeId, SurvivorState>,
@@ -318,7 +318,7 @@ function placerFor(
     return partition >= topology.foundingCount && (copies.get(partition)?.lastIndex ?? 0) === 0;
   };
   return (partition) => {
-    // A replica of a child comes first, and best one that has the seal, because it may still have a complete twin.
+    // A replica of a child comes first, and best one that has the cutover, because it may still have a complete twin.
     const rankOf = ([nodeId, load]: [NodeId, number]): number =>
       takesPart(topology.partitions[partition]!, nodeId) ? -1 - states.get(nodeId)!.lastChild : load;
     const [best] = [...loads]

@@ -1,6 +1,6 @@
 /**
  * Executes a split step by step, on the node that also executes moves. It gets the steps from `cluster/changes/split-schedule.ts`,
- * sends them to the partitions, and records their seals. All durable state is in the topology and the partitions' logs, so
+ * sends them to the partitions, and records their cutovers. All durable state is in the topology and the partitions' logs, so
  * another node can resume at any point.
  */
 import type { Clock } from "../../core/clock.js";
@@ -23,7 +23,7 @@ const COMMAND_MS = 2_000;
 const STALLED_MS = 3_600_000;
 
 export interface SplitStep {
-  readonly step: "begin" | "seal" | "cancel";
+  readonly step: "begin" | "cutover" | "cancel";
   /** The split's id, and the partition's depth before it. */
   readonly id: number;
   readonly depth: number;
@@ -39,7 +39,7 @@ export interface SplitsOptions {
   /** Returns a node's latest report, unless it is unreachable. */
   readonly reportOf: (nodeId: NodeId) => TopologyReport | undefined;
   /**
-   * Commits a step in the partition's log, if it applies there. Resolves to a Unix time in milliseconds if the log has the seal,
+   * Commits a step in the partition's log, if it applies there. Resolves to a Unix time in milliseconds if the log has the cutover,
    * whichever step was sent. Rejects with CoveyError.
    */
   readonly sendSplitStep: (
@@ -109,19 +109,19 @@ export class Splits {
     const { grow, commands, change, waitingFor } = scheduleSplit(topology, split, reports);
     this.#waitingFor = waitingFor;
     if (grow !== undefined) sendGrow(grow, split);
-    // One after the other, because both halves of a sealed partition wait until its seal is recorded.
+    // One after the other, because both halves of a partition wait until its cutover is recorded.
     for (const { partition, step } of commands) {
       const depth = depthOf(foundingCount, partitionCount, partition);
-      const sealedAtMs = await sendSplitStep(
+      const cutoverAtMs = await sendSplitStep(
         partition,
         { step, id: split.id, depth },
         clock.monotonicMs() + COMMAND_MS,
       );
-      if (sealedAtMs === undefined) continue;
-      // If a later partition is sealed, so was the first. Either this node's topology is out of date, and nothing is
-      // committed, or an unsafe recovery has lost that seal, which is then repeated (L19).
-      reached("a cancel finds the seal", step === "cancel");
-      return await this.#commit(topology, { kind: "recordSeal", child: partitionCount, sealedAtMs });
+      if (cutoverAtMs === undefined) continue;
+      // If a later partition is cut over, so was the first. Either this node's topology is out of date, and nothing is
+      // committed, or an unsafe recovery has lost that cutover, which is then repeated (L19).
+      reached("a cancel finds the cutover", step === "cancel");
+      return await this.#commit(topology, { kind: "recordCutover", child: partitionCount, cutoverAtMs });
     }
     if (change !== undefined) await this.#commit(topology, change);
   }
@@ -157,7 +157,7 @@ export class Splits {
       const { id, openTo, isCanceled } = newest.split ?? {};
       const isSameSplit = id === seen.split!.id && newest.partitionCount === seen.partitionCount;
       const isUnchanged = openTo === seen.split!.openTo && isCanceled === seen.split!.isCanceled;
-      isTaken = isSameSplit && (isUnchanged || change.kind === "recordSeal");
+      isTaken = isSameSplit && (isUnchanged || change.kind === "recordCutover");
       if (!isTaken) return [];
       return change.kind === "endSplit" && !isCanceled ? [change, ...this.#rebalanceOf(newest)] : [change];
     });

@@ -232,17 +232,17 @@ export class TopologyDriver {
     return this.#applier.run(() => Promise.resolve());
   }
 
-  /** See `PartitionRouter.sealedAtMs`. */
-  sealedAtMs(child: PartitionId): number {
+  /** See `PartitionRouter.cutoverAtMs`. */
+  cutoverAtMs(child: PartitionId): number {
     // Replication shows a child before its topology is active.
-    const { sealTimes, foundingCount } = this.#applier.newest;
-    const timeMs = sealTimes[child - foundingCount];
+    const { cutoverTimes, foundingCount } = this.#applier.newest;
+    const timeMs = cutoverTimes[child - foundingCount];
     if (timeMs !== undefined) return timeMs;
     throw new CoveyError("ServiceUnavailable", `the split of partition ${child} is not recorded yet`);
   }
 
-  /** Resolves once every seal that this node's copy of the system group has recorded is active on this node. */
-  async untilSealsActive(): Promise<void> {
+  /** Resolves once every cutover that this node's copy of the system group has recorded is active on this node. */
+  async untilCutoversActive(): Promise<void> {
     const recorded = this.#recorded;
     if (recorded !== undefined && recorded.partitionCount > this.topology.partitionCount)
       await this.take(recorded);

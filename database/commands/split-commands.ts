@@ -1,7 +1,7 @@
 /**
  * The commands and the reads with which a partition splits; see L1 to L22 in docs/protocol.md.
  *
- *     split      code, step, split id, depth; the result is the time of the seal, or empty
+ *     split      code, step, split id, depth; the result is the time of the cutover, or empty
  *     sweepHalf  code, 1 if these are the last rows, key count, keys
  *     otherHalf  code, first key; the result is a list of keys, of which the last is the next first key, or empty at the end
  *     unswept    code, key count, keys; the result is keys and values in turn. From cluster version 4 on
@@ -11,15 +11,15 @@ import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 import type { Row } from "../../replication/machine.js";
 import { ReadCode, WriteCode } from "./codes.js";
 
-const STEPS = ["begin", "seal", "cancel", "sealAgain"] as const;
+const STEPS = ["begin", "cutover", "cancel", "repeatCutover"] as const;
 
 /** Changes the partition's range row. Each is safe to repeat, and may come late. */
 export interface SplitCommand {
   readonly kind: "split";
-  /** `sealAgain` repeats the seals up to the one at `depth`, which the topology lists and the log has lost (L19). */
+  /** `repeatCutover` repeats the cutovers up to the one at `depth`, which the topology lists and the log has lost (L19). */
   readonly step: (typeof STEPS)[number];
   readonly id: number;
-  /** The partition's depth before the seal. */
+  /** The partition's depth before the cutover. */
   readonly depth: number;
 }
 
@@ -42,7 +42,7 @@ export interface UnsweptRequest {
   readonly keys: readonly Uint8Array[];
 }
 
-/** Adds such rows to a child that has started empty, unless it has them or is sealed (L22). */
+/** Adds such rows to a child that has started empty, unless it has them or is cut over (L22). */
 export interface RefillCommand {
   readonly kind: "refill";
   readonly rows: readonly Row[];
@@ -57,14 +57,14 @@ export function readSplit(reader: ByteReader): SplitCommand {
   return { kind: "split", step: STEPS[reader.byte()]!, id: reader.varint(), depth: reader.varint() };
 }
 
-/** `sealedAtMs` is a Unix time that is no earlier than the seal, or undefined if the partition is not sealed. */
-export function encodeSealTime(sealedAtMs: number | undefined): Uint8Array {
-  return sealedAtMs === undefined
+/** `cutoverAtMs` is a Unix time that is no earlier than the cutover, or undefined if the partition is not cut over. */
+export function encodeCutoverTime(cutoverAtMs: number | undefined): Uint8Array {
+  return cutoverAtMs === undefined
     ? new Uint8Array(0)
-    : new ByteWriter(6).uint48(Math.ceil(sealedAtMs)).finish();
+    : new ByteWriter(6).uint48(Math.ceil(cutoverAtMs)).finish();
 }
 
-export function decodeSealTime(result: Uint8Array): number | undefined {
+export function decodeCutoverTime(result: Uint8Array): number | undefined {
   return result.length === 0 ? undefined : new ByteReader(result).uint48();
 }
 

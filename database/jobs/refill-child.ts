@@ -1,4 +1,4 @@
-/** Copies the rows of a child that has started empty from its parent, before the child is sealed again (L22). */
+/** Copies the rows of a child that has started empty from its parent, before the child is cut over again (L22). */
 import type { Step } from "../../core/background.js";
 import { batchesOf } from "../../core/batches.js";
 import { CoveyError } from "../../core/errors.js";

@@ -1,12 +1,12 @@
 /**
- * Finishes a split in each half: deletes the rows of the other half (L16). Before that, it repeats a seal that the topology lists
+ * Finishes a split in each half: deletes the rows of the other half (L16). Before that, it repeats a cutover that the topology lists
  * and an unsafe recovery has lost (L19), and gives a lost child the rows that its parent still has (L22).
  */
 import { childOf, firstDepthOf } from "../../core/partition-map.js";
 import { REPEATABLE } from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
 import { decodeKeys } from "../commands/read-result.js";
-import { decodeSealTime, type SplitCommand } from "../commands/split-commands.js";
+import { decodeCutoverTime, type SplitCommand } from "../commands/split-commands.js";
 import { BARRIER, encodeCommand } from "../commands/write-command.js";
 import { SWEPT_ROWS } from "../replica/own-rows.js";
 import { refillChild, type RefillOptions } from "./refill-child.js";
@@ -17,7 +17,7 @@ export class SplitSweeper implements Job {
   readonly owner = "firstReplica";
   readonly pollMs = 500;
   readonly jitter = false;
-  /** Unlimited, because one task may wait for a child that another must seal again. A split bounds their number. */
+  /** Unlimited, because one task may wait for a child that another must cut over again. A split bounds their number. */
   readonly concurrency = Infinity;
   readonly retry = "nextPoll";
   readonly #context: JobContext & RefillOptions;
@@ -45,13 +45,13 @@ export class SplitSweeper implements Job {
     const send = (splitStep: SplitCommand["step"]): Promise<Uint8Array> =>
       anyDepth.write(partition, encodeCommand({ kind: "split", step: splitStep, id: 0, depth }), REPEATABLE);
     if (depth >= firstDepthOf(foundingCount, partition)) {
-      await send("sealAgain");
-      // Until the child is sealed and a majority of its replicas has a copy, the parent's rows may be the only ones.
+      await send("repeatCutover");
+      // Until the child is cut over and a majority of its replicas has a copy, the parent's rows may be the only ones.
       await partitions.write(childOf(foundingCount, partition, depth), BARRIER, REPEATABLE);
-    } else if (decodeSealTime(await send("cancel")) === undefined) {
-      // Canceling no split changes nothing, and tells whether the leader has the seal. The local replica may be incomplete.
+    } else if (decodeCutoverTime(await send("cancel")) === undefined) {
+      // Canceling no split changes nothing, and tells whether the leader has the cutover. The local replica may be incomplete.
       await refillChild(partition, this.#context, step);
-      await send("sealAgain");
+      await send("repeatCutover");
     }
     for (let gte: Uint8Array = SWEPT_ROWS[0].gte; gte.length > 0;)
       gte = await step(async () => {

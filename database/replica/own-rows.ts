@@ -1,4 +1,4 @@
-/** After a seal, both halves have all rows until they have swept. This tells a partition's own rows from the others (L15). */
+/** After a cutover, both halves have all rows until they have swept. This tells a partition's own rows from the others (L15). */
 import { asBuffer, compareBytes, earlierKey, keyAfter, laterKey, prefixEnd } from "../../core/bytes.js";
 import type { TokenRange } from "../../core/partition-map.js";
 import { RecordKind } from "../../core/record-kind.js";

@@ -1,6 +1,6 @@
 /**
  * Gives a child that has started empty the rows that its parent still has (L22). They are copied as they are stored, while the
- * child is not sealed yet and so serves no client.
+ * child is not cut over yet and so serves no client.
  */
 import { firstDepthOf } from "../../core/partition-map.js";
 import type { Position } from "../../core/position.js";

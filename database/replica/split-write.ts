@@ -12,7 +12,7 @@ import {
   type WriteCommand,
   type WriteContext,
 } from "../../replication/machine.js";
-import { encodeSealTime, type SplitCommand, type SweepHalfCommand } from "../commands/split-commands.js";
+import { encodeCutoverTime, type SplitCommand, type SweepHalfCommand } from "../commands/split-commands.js";
 import { indexOfGlobalIndexKey, indexStatisticsKey } from "../records/derived-key.js";
 import { isCollectionKey, localIndexOfKey, statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
 import { sizeOfStored } from "../records/stored-item.js";
@@ -21,14 +21,14 @@ import { withoutRow } from "../records/table-statistics-record.js";
 import { distinctKeys, Draft } from "./draft.js";
 import { isForeign } from "./own-rows.js";
 
-/** A seal holds back prepares and index updates for this long at most, and then lets them go on for so long (L8). */
+/** A cutover holds back prepares and index updates for this long at most, and then lets them go on for so long (L8). */
 const HOLD_MS = 500;
 const REST_MS = 10_000;
 /** The kinds of row that statistics count. */
 const COUNTED_KINDS: readonly number[] = [RecordKind.item, RecordKind.localIndex, RecordKind.globalIndex];
 
-const NOT_SEALED = encodeSealTime(undefined);
-const UNCHANGED: Evaluation = { kind: "result", result: NOT_SEALED };
+const NOT_CUT_OVER = encodeCutoverTime(undefined);
+const UNCHANGED: Evaluation = { kind: "result", result: NOT_CUT_OVER };
 
 export interface SplitWritesOptions {
   readonly clock: Pick<Clock, "monotonicMs">;
@@ -45,7 +45,7 @@ interface Hold {
 
 export class SplitWrites {
   readonly #options: SplitWritesOptions;
-  /** The latest hold of each partition that is not sealed yet. */
+  /** The latest hold of each partition that is not cut over yet. */
   readonly #holds = new Map<PartitionId, Hold>();
 
   constructor(options: SplitWritesOptions) {
@@ -57,7 +57,7 @@ export class SplitWrites {
   }
 
   /**
-   * Checks what any other command would write. Returns `tooEarly` if a seal must come first; `mayWait` is false for the steps
+   * Checks what any other command would write. Returns `tooEarly` if a cutover must come first; `mayWait` is false for the steps
    * that release locks (L8). Throws if the command changes a row of another partition (L15).
    */
   check(evaluation: Evaluation, { range, position }: WriteContext, mayWait: boolean): Evaluation {
@@ -66,8 +66,8 @@ export class SplitWrites {
       throw new Error(`a command would change a row outside of partition ${range.partition}`);
     const hold = this.#holds.size === 0 ? undefined : this.#holds.get(range.partition);
     if (hold === undefined || hold.untilMs <= this.#options.clock.monotonicMs()) return evaluation;
-    if (!evaluation.effects.some(delaysSeal)) return evaluation;
-    reached("a seal holds a write back", mayWait);
+    if (!evaluation.effects.some(delaysCutover)) return evaluation;
+    reached("a cutover holds a write back", mayWait);
     if (mayWait) return TOO_EARLY;
     hold.busyTo = position.index;
     return evaluation;
@@ -78,7 +78,7 @@ export class SplitWrites {
     const { range } = context;
     if (range.depth > depth) {
       const nowMs = context.agreedMs();
-      return nowMs === undefined ? TOO_EARLY : { kind: "result", result: encodeSealTime(nowMs) };
+      return nowMs === undefined ? TOO_EARLY : { kind: "result", result: encodeCutoverTime(nowMs) };
     }
     switch (step) {
       case "begin": {
@@ -90,38 +90,38 @@ export class SplitWrites {
         // This is logged even without a begin, which may still be on its way (L17).
         if (id <= range.canceled) return UNCHANGED;
         return changing({ ...range, begin: range.begin > id ? range.begin : 0, canceled: id });
-      case "seal": {
+      case "cutover": {
         const hasTwin = this.#options.replicaOf(range.partition)?.twin.isReadyFor(id) === true;
         return range.begin === id && range.depth === depth && hasTwin
-          ? this.#seal(command, context)
+          ? this.#cutOver(command, context)
           : UNCHANGED;
       }
-      case "sealAgain":
-        return this.#seal(command, context);
+      case "repeatCutover":
+        return this.#cutOver(command, context);
     }
   }
 
-  #seal({ step, depth }: SplitCommand, context: WriteContext): Evaluation {
+  #cutOver({ step, depth }: SplitCommand, context: WriteContext): Evaluation {
     const { clock, replicaOf, drain } = this.#options;
     const { range, position } = context;
     const nowMs = clock.monotonicMs();
-    const isForced = step === "sealAgain";
+    const isForced = step === "repeatCutover";
     let hold = this.#holds.get(range.partition);
     if (hold === undefined || nowMs >= hold.untilMs + (isForced ? 0 : REST_MS))
       this.#holds.set(range.partition, (hold = { untilMs: nowMs + HOLD_MS, busyTo: position.index - 1 }));
-    reached("a seal gives up", nowMs >= hold.untilMs);
+    reached("a cutover gives up", nowMs >= hold.untilMs);
     if (nowMs >= hold.untilMs) return UNCHANGED;
     const replica = replicaOf(range.partition);
-    // After a loss, the receivers may be waiting for this very seal. The repair of the indexes makes up for it (X12).
+    // After a loss, the receivers may be waiting for this very cutover. The repair of the indexes makes up for it (X12).
     const isDelivered = isForced || drain(range.partition);
     const isUnlocked = replica?.view.locks().every(isTableLock) === true;
-    const sealedAtMs = context.agreedMs();
-    if (!isDelivered || !isUnlocked || replica.position.index < hold.busyTo || sealedAtMs === undefined)
+    const cutoverAtMs = context.agreedMs();
+    if (!isDelivered || !isUnlocked || replica.position.index < hold.busyTo || cutoverAtMs === undefined)
       return TOO_EARLY;
     this.#holds.delete(range.partition);
-    reached("a lost seal is repeated", isForced);
-    const seals = Array.from({ length: depth + 1 }, (_, i) => range.seals[i] ?? position);
-    return changing({ ...range, seals, isForced, sweep: "due", begin: 0 }, encodeSealTime(sealedAtMs));
+    reached("a lost cutover is repeated", isForced);
+    const cutovers = Array.from({ length: depth + 1 }, (_, i) => range.cutovers[i] ?? position);
+    return changing({ ...range, cutovers, isForced, sweep: "due", begin: 0 }, encodeCutoverTime(cutoverAtMs));
   }
 }
 
@@ -142,7 +142,7 @@ export function sweepHalfWrite({ keys, isLast }: SweepHalfCommand): WriteCommand
       }
       const sweep = isLast ? "done" : "begun";
       if (sweep !== range.sweep) draft.add([{ key: RANGE_KEY, value: encodeRange({ ...range, sweep }) }]);
-      return { kind: "write", effects: draft.effects, result: NOT_SEALED };
+      return { kind: "write", effects: draft.effects, result: NOT_CUT_OVER };
     },
   };
 }
@@ -156,13 +156,13 @@ export function statisticsKeyOf(key: Uint8Array): Uint8Array | undefined {
     : statisticsKey(tableId);
 }
 
-function delaysSeal({ key, value }: Effect): boolean {
+function delaysCutover({ key, value }: Effect): boolean {
   return (
     value !== undefined &&
     (key[0] === RecordKind.outbox || (key[0] === RecordKind.lock && !isTableLock(value)))
   );
 }
 
-function changing(record: RangeRecord, result = NOT_SEALED): Evaluation {
+function changing(record: RangeRecord, result = NOT_CUT_OVER): Evaluation {
   return { kind: "write", effects: [{ key: RANGE_KEY, value: encodeRange(record) }], result };
 }

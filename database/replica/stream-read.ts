@@ -54,7 +54,7 @@ export async function readStreamPage(request: StreamPageRequest, view: Partition
   }
   const trimmedTo = await trimmedToOf(tableId, streamId, view);
   refuseClosedTable(await view.get(statisticsKey(tableId)));
-  // The partition may have been sealed during the scan.
+  // The partition may have been cut over during the scan.
   const { end } = boundsOfShard(view.range, depth);
   const records = page.records.filter(
     ({ point }) => comparePoints(point, trimmedTo) >= 0 && comparePoints(point, end) < 0,
@@ -72,13 +72,13 @@ interface ShardBounds {
   readonly end: StreamPoint;
 }
 
-/** Returns the seals between which a shard's records lie (L12). Throws CoveyError if this replica has not reached the first. */
+/** Returns the cutovers between which a shard's records lie (L12). Throws CoveyError if this replica has not reached the first. */
 function boundsOfShard(range: PartitionRange, depth = 0): ShardBounds {
   if (depth > range.depth) throw new CoveyError("ServiceUnavailable", "this replica has not split yet");
   // A child has none of its parent's records.
   const start =
-    depth > firstDepthOf(range.foundingCount, range.partition) ? range.seals[depth - 1] : undefined;
-  const end = range.seals[depth];
+    depth > firstDepthOf(range.foundingCount, range.partition) ? range.cutovers[depth - 1] : undefined;
+  const end = range.cutovers[depth];
   return {
     start: start === undefined ? STREAM_START : { position: start, number: 0 },
     end: end === undefined ? STREAM_END : { position: end, number: 0 },

@@ -115,7 +115,7 @@ export class AutomaticSplit {
       nodeCount: stayingMembers(topology).length,
       partitionCount: topology.partitionCount,
       sizes: await this.#sizes(),
-      sinceSplitMs: clock.wallMs() - (topology.sealTimes.at(-1) ?? -Infinity),
+      sinceSplitMs: clock.wallMs() - (topology.cutoverTimes.at(-1) ?? -Infinity),
     });
     if (reason === undefined) return undefined;
     // Nodes of older releases do not report the readers of streams.

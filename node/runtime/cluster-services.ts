@@ -49,7 +49,7 @@ import { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import { Recovery } from "../../cluster/topology/recovery.js";
 import { TopologyDriver } from "../../cluster/topology/topology-driver.js";
 import { configurationsOf } from "../../cluster/topology/topology-applier.js";
-import { decodeSealTime } from "../../database/commands/split-commands.js";
+import { decodeCutoverTime } from "../../database/commands/split-commands.js";
 import { familyOf } from "../../storage/store.js";
 import { MemberProgress } from "./member-progress.js";
 import { MemberView, type MemberViewOptions } from "./member-view.js";
@@ -391,8 +391,8 @@ export class ClusterServices {
         return replication.current;
       },
       anyDepth: replication,
-      catchUp: () => driver.untilSealsActive(),
-      sealedAtMs: (child) => driver.sealedAtMs(child),
+      catchUp: () => driver.untilCutoversActive(),
+      cutoverAtMs: (child) => driver.cutoverAtMs(child),
     };
   }
 
@@ -543,7 +543,7 @@ export class ClusterServices {
         }),
       sendSplitStep: async (partition, step, deadlineMs) => {
         const command = encodeCommand({ kind: "split", ...step });
-        return decodeSealTime(
+        return decodeCutoverTime(
           await this.replication.write(partition, command, { ...REPEATABLE, deadlineMs }),
         );
       },

@@ -191,7 +191,7 @@ export class Proposer {
     const { epoch } = configuration;
     const { commitIndex, tail } = this.#log;
     const { ballot, matchedEverywhere } = this;
-    const round = this.#reads.seal(nowMs);
+    const round = this.#reads.startRound(nowMs);
     const commit = { commitIndex, tell: this.#sendCommitNotice };
     this.#sendCommitNotice = false;
     // `for...of` would allocate a pair for each follower and an iterator for its spans.

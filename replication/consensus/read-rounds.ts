@@ -15,16 +15,16 @@ export interface WaitingRead {
 
 export class ReadRounds {
   #round = 0;
-  #unsealed: WaitingRead[] = [];
+  #queued: WaitingRead[] = [];
   /** Ordered by round. */
-  #sealed: { round: number; reads: WaitingRead[] }[] = [];
+  #inFlight: { round: number; reads: WaitingRead[] }[] = [];
   /** Confirmed reads that are waiting for their dependencies to commit. */
   #confirmed: WaitingRead[] = [];
   #sentMs = 0;
   #resend = false;
 
   get waiting(): boolean {
-    return this.#unsealed.length > 0 || this.#sealed.length > 0;
+    return this.#queued.length > 0 || this.#inFlight.length > 0;
   }
 
   /** Whether any read is pending, including confirmed reads that only wait for a commit. */
@@ -33,18 +33,18 @@ export class ReadRounds {
   }
 
   request(read: WaitingRead): void {
-    this.#unsealed.push(read);
+    this.#queued.push(read);
   }
 
   /**
    * Starts a round for the new reads, if any. Returns the round to send or resend now, or undefined if there is none.
    */
-  seal(nowMs: number): number | undefined {
-    if (this.#unsealed.length === 0 && !this.#resend) return undefined;
-    if (this.#unsealed.length > 0) {
+  startRound(nowMs: number): number | undefined {
+    if (this.#queued.length === 0 && !this.#resend) return undefined;
+    if (this.#queued.length > 0) {
       this.#round++;
-      this.#sealed.push({ round: this.#round, reads: this.#unsealed });
-      this.#unsealed = [];
+      this.#inFlight.push({ round: this.#round, reads: this.#queued });
+      this.#queued = [];
     }
     this.#resend = false;
     this.#sentMs = nowMs;
@@ -52,18 +52,18 @@ export class ReadRounds {
   }
 
   tick(nowMs: number, resendMs: number): void {
-    if (this.#sealed.length > 0 && nowMs - this.#sentMs >= resendMs) this.#resend = true;
+    if (this.#inFlight.length > 0 && nowMs - this.#sentMs >= resendMs) this.#resend = true;
   }
 
   /** Resends the current round, because the set of voters may have changed. */
   sendAgain(): void {
-    this.#resend = this.#sealed.length > 0;
+    this.#resend = this.#inFlight.length > 0;
   }
 
   /** Removes and returns the reads that are ready, given the round that a majority has confirmed. */
   takeReady(confirmedRound: number, commitIndex: LogIndex): WaitingRead[] {
-    while (this.#sealed.length > 0 && this.#sealed[0]!.round <= confirmedRound) {
-      this.#confirmed.push(...this.#sealed.shift()!.reads);
+    while (this.#inFlight.length > 0 && this.#inFlight[0]!.round <= confirmedRound) {
+      this.#confirmed.push(...this.#inFlight.shift()!.reads);
     }
     if (this.#confirmed.length === 0) return [];
     const ready = this.#confirmed.filter((read) => read.index <= commitIndex);

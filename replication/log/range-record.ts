@@ -1,9 +1,9 @@
 /**
- * The row that says how often a partition has split, and whether it is splitting now. Begin, cancel and seal are writes of
+ * The row that says how often a partition has split, and whether it is splitting now. Begin, cancel and cutover are writes of
  * this row. Replicas keep it in memory, because every request is checked against it (L9). A partition that has never
  * begun to split has no such row.
  *
- *     sweep, 1 if forced, begin, canceled, the position of each seal
+ *     sweep, 1 if forced, begin, canceled, the position of each cutover
  */
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 import type { PartitionId } from "../../core/ids.js";
@@ -15,19 +15,25 @@ export const RANGE_KEY: Uint8Array = Buffer.from([RecordKind.meta, ...Buffer.fro
 const SWEEPS = ["done", "due", "begun"] as const;
 
 export interface RangeRecord {
-  /** The position of each seal so far, also of those that the partition has inherited. Their number is its depth. */
-  readonly seals: readonly Position[];
-  /** Whether the last seal only repeated one that the log had lost. No twin belongs to it (L19). */
+  /** The position of each cutover so far, also of those that the partition has inherited. Their number is its depth. */
+  readonly cutovers: readonly Position[];
+  /** Whether the last cutover only repeated one that the log had lost. No twin belongs to it (L19). */
   readonly isForced: boolean;
   /** How far the rows of the other half have been deleted (L16). */
   readonly sweep: (typeof SWEEPS)[number];
-  /** The id of the split that has begun here and is neither sealed nor canceled, or 0. */
+  /** The id of the split that has begun here and is neither cut over nor canceled, or 0. */
   readonly begin: number;
   /** No split up to this id may begin any more (L17). */
   readonly canceled: number;
 }
 
-export const NEVER_SPLIT: RangeRecord = { seals: [], isForced: false, sweep: "done", begin: 0, canceled: 0 };
+export const NEVER_SPLIT: RangeRecord = {
+  cutovers: [],
+  isForced: false,
+  sweep: "done",
+  begin: 0,
+  canceled: 0,
+};
 
 /** A partition's tokens at one point of its log. */
 export interface PartitionRange extends RangeRecord, TokenRange {
@@ -40,8 +46,8 @@ export function rangeOf(
   { partition, foundingCount }: Pick<PartitionRange, "partition" | "foundingCount">,
   record: RangeRecord,
 ): PartitionRange {
-  const depth = record.seals.length;
-  // A child that has started empty is shallower than it can be, until it is sealed again (L19).
+  const depth = record.cutovers.length;
+  // A child that has started empty is shallower than it can be, until it is cut over again (L19).
   const tokens = tokensOf(foundingCount, partition, Math.max(depth, firstDepthOf(foundingCount, partition)));
   return { ...record, ...tokens, partition, foundingCount, depth };
 }
@@ -52,10 +58,10 @@ export function isRangeKey(key: Uint8Array): boolean {
   );
 }
 
-export function encodeRange({ seals, isForced, sweep, begin, canceled }: RangeRecord): Uint8Array {
+export function encodeRange({ cutovers, isForced, sweep, begin, canceled }: RangeRecord): Uint8Array {
   const writer = new ByteWriter(32).byte(SWEEPS.indexOf(sweep)).byte(Number(isForced));
   writer.varint(begin).varint(canceled);
-  for (const position of seals) writer.raw(encodePosition(position));
+  for (const position of cutovers) writer.raw(encodePosition(position));
   return writer.finish();
 }
 
@@ -64,7 +70,7 @@ export function decodeRange(value: Uint8Array | undefined): RangeRecord {
   const reader = new ByteReader(value);
   const [sweep, isForced] = [SWEEPS[reader.byte()]!, reader.byte() === 1];
   const [begin, canceled] = [reader.varint(), reader.varint()];
-  const seals: Position[] = [];
-  while (!reader.atEnd) seals.push(decodePosition(reader.raw(POSITION_BYTES)));
-  return { seals, isForced, sweep, begin, canceled };
+  const cutovers: Position[] = [];
+  while (!reader.atEnd) cutovers.push(decodePosition(reader.raw(POSITION_BYTES)));
+  return { cutovers, isForced, sweep, begin, canceled };
 }

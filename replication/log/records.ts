@@ -109,13 +109,13 @@ export function isCorrupt(error: unknown): boolean {
 /** Encodes an entry. The index seeds the checksum, so an entry stored under the wrong key is detected. */
 export function encodeLogEntry(entry: LogEntry): Buffer {
   const writer = new ByteWriter(CHECKSUM_BYTES + ballotBytes(entry.ballot) + entry.bytes.length).uint32(0);
-  return seal(writeBallot(writer, entry.ballot).raw(entry.bytes).finish(), seedOf(entry.index));
+  return withChecksum(writeBallot(writer, entry.ballot).raw(entry.bytes).finish(), seedOf(entry.index));
 }
 
 /** Decodes an entry, whose bytes are a view into `value`. Throws CorruptRecordError. */
 export function decodeLogEntry(key: Uint8Array, value: Uint8Array): LogEntry {
   const index = indexOfLogKey(key);
-  const reader = unseal(value, seedOf(index), `log entry ${index}`);
+  const reader = verifyChecksum(value, seedOf(index), `log entry ${index}`);
   const ballot = readBallot(reader);
   return { index, ballot, bytes: value.subarray(reader.position) };
 }
@@ -126,12 +126,12 @@ export function indexOfLogKey(key: Uint8Array): LogIndex {
 }
 
 export function encodeBallot(ballot: Ballot): Buffer {
-  return seal(writeBallot(new ByteWriter(CHECKSUM_BYTES + 48).uint32(0), ballot).finish(), 0);
+  return withChecksum(writeBallot(new ByteWriter(CHECKSUM_BYTES + 48).uint32(0), ballot).finish(), 0);
 }
 
 /** Decodes a stored promise. Throws CorruptRecordError. */
 export function decodeBallot(value: Uint8Array | undefined): Ballot {
-  return value === undefined ? BALLOT_NONE : readBallot(unseal(value, 0, "promise"));
+  return value === undefined ? BALLOT_NONE : readBallot(verifyChecksum(value, 0, "promise"));
 }
 
 /** How far a replica has applied its log. */
@@ -153,13 +153,13 @@ export function compareEnds(a: Applied, b: Applied): number {
 
 export function encodeApplied({ index, ballot }: Applied): Buffer {
   const writer = new ByteWriter(CHECKSUM_BYTES + varintBytes(index) + ballotBytes(ballot));
-  return seal(writeBallot(writer.uint32(0).varint(index), ballot).finish(), 0);
+  return withChecksum(writeBallot(writer.uint32(0).varint(index), ballot).finish(), 0);
 }
 
 /** Decodes a stored applied index and ballot. Throws CorruptRecordError. */
 export function decodeApplied(value: Uint8Array | undefined): Applied {
   if (value === undefined) return { index: 0, ballot: BALLOT_NONE };
-  const reader = unseal(value, 0, "applied index");
+  const reader = verifyChecksum(value, 0, "applied index");
   return { index: reader.varint(), ballot: readBallot(reader) };
 }
 
@@ -170,22 +170,22 @@ export interface TwinRecord {
   readonly isComplete: boolean;
   /** The twin has the parent's operations up to this index (L4). */
   readonly operationsTo: LogIndex;
-  /** The last entry whose effects the twin gets. Undefined until the seal. */
-  readonly sealedAt: Applied | undefined;
+  /** The last entry whose effects the twin gets. Undefined until the cutover. */
+  readonly cutoverAt: Applied | undefined;
 }
 
-export function encodeTwin({ begin, isComplete, operationsTo, sealedAt }: TwinRecord): Buffer {
+export function encodeTwin({ begin, isComplete, operationsTo, cutoverAt }: TwinRecord): Buffer {
   const writer = new ByteWriter(96).uint32(0).varint(begin).byte(Number(isComplete)).varint(operationsTo);
-  if (sealedAt !== undefined) writeBallot(writer.varint(sealedAt.index), sealedAt.ballot);
-  return seal(writer.finish(), 0);
+  if (cutoverAt !== undefined) writeBallot(writer.varint(cutoverAt.index), cutoverAt.ballot);
+  return withChecksum(writer.finish(), 0);
 }
 
 /** Throws CorruptRecordError. */
 export function decodeTwin(value: Uint8Array): TwinRecord {
-  const reader = unseal(value, 0, "twin");
+  const reader = verifyChecksum(value, 0, "twin");
   const [begin, isComplete, operationsTo] = [reader.varint(), reader.byte() === 1, reader.varint()];
-  const sealedAt = reader.atEnd ? undefined : { index: reader.varint(), ballot: readBallot(reader) };
-  return { begin, isComplete, operationsTo, sealedAt };
+  const cutoverAt = reader.atEnd ? undefined : { index: reader.varint(), ballot: readBallot(reader) };
+  return { begin, isComplete, operationsTo, cutoverAt };
 }
 
 export function withVersion(index: LogIndex, value: Uint8Array): Buffer {
@@ -237,13 +237,13 @@ export function decodeOperations(value: Uint8Array): KnownOperation[] {
 }
 
 /** Writes the checksum into the space reserved at the start of `record`. */
-function seal(record: Buffer, seed: number): Buffer {
+function withChecksum(record: Buffer, seed: number): Buffer {
   record.writeUInt32BE(crc32(record.subarray(CHECKSUM_BYTES), seed), 0);
   return record;
 }
 
 /** Verifies the checksum and returns a reader positioned after it. */
-function unseal(value: Uint8Array, seed: number, what: string): ByteReader {
+function verifyChecksum(value: Uint8Array, seed: number, what: string): ByteReader {
   if (value.length > CHECKSUM_BYTES) {
     const reader = new ByteReader(value);
     if (reader.uint32() === crc32(value.subarray(CHECKSUM_BYTES), seed)) return reader;

@@ -285,7 +285,7 @@ export async function* operationsBetween(
       last = wanted.at(-1)?.index ?? last;
       yield wanted;
     }
-  // The store limits a scan only by rows, and reading one at a time would keep clients waiting at the seal.
+  // The store limits a scan only by rows, and reading one at a time would keep clients waiting at the cutover.
   const limit = Math.min(256, Math.ceil(BATCH_BYTES_MAX / table.entryBytesMaxAfter(last)));
   for await (const rows of pagesOf(snapshot, family, { gte: logKey(last + 1), lt: logKey(upTo + 1), limit }))
     yield rows.flatMap(({ key, value }) => {

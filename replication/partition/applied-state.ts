@@ -147,7 +147,7 @@ export class AppliedState {
   /** See `CachedView.readStored`. */
   readonly #readStored: CachedView["readStored"] = (read, otherwise) => {
     const { range, generation } = this;
-    // A split may seal and sweep the rows while they are being read (L9).
+    // A split may cut over and sweep the rows while they are being read (L9).
     const isValid = (): boolean => this.isIntactSince(generation) && this.range === range;
     return read(this.view).then(
       (result) => (isValid() ? result : otherwise()),

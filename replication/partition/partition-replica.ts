@@ -215,14 +215,14 @@ export class PartitionReplica {
     return this.#applied.rangeAfter(this.consensus.tail);
   }
 
-  /** Returns the last child that the log has sealed, or 0. */
+  /** Returns the last child whose cutover is in the log, or 0. */
   lastChild(): PartitionId {
     const { foundingCount, partition } = this.range;
-    const depth = this.loggedRange().seals.length;
+    const depth = this.loggedRange().cutovers.length;
     return depth > firstDepthOf(foundingCount, partition) ? childOf(foundingCount, partition, depth - 1) : 0;
   }
 
-  /** Whether the log has applied exactly the seals that the topology lists. */
+  /** Whether the log has applied exactly the cutovers that the topology lists. */
   get isAtRecordedDepth(): boolean {
     return this.range.depth === (this.consensus.configuration.depth ?? 0);
   }
@@ -316,7 +316,7 @@ export class PartitionReplica {
     const { depth } = request;
     if (depth === undefined) return this.#applied.serve(request, settle);
     if (depth > this.range.depth) return settle({ kind: "elsewhere", hint: undefined });
-    // Check afterwards, because the rows may be sealed and swept while they are being read.
+    // Check afterwards, because the partition may cut over and sweep the rows while they are being read.
     const check: Settle = (result) =>
       settle(isMoved(depth, this.range, this.consensus.configuration) ? { kind: "moved" } : result);
     this.#applied.serve(request, check);

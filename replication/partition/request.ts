@@ -62,7 +62,7 @@ export interface PendingRequest {
   readonly settle: Settle;
 }
 
-/** Whether a partition has split since `depth`. The topology counts too, because an unsafe recovery can lose a seal (L19). */
+/** Whether a partition has split since `depth`. The topology counts too, because an unsafe recovery can lose a cutover (L19). */
 export function isMoved(depth: number, range: PartitionRange, configuration: Configuration): boolean {
   return depth < range.depth || depth < (configuration.depth ?? 0);
 }

@@ -1,6 +1,6 @@
 /**
  * A replica's twin: a local copy of its rows in the column family of its next child. From the begin of a split on, every
- * effect goes to the twin too (L1), while the rows that were there before are copied in steps (L2). At the seal the twin
+ * effect goes to the twin too (L1), while the rows that were there before are copied in steps (L2). At the cutover the twin
  * stops following, gets the last operations (L4), and becomes this node's replica of the child (L10).
  */
 import { batchesOf } from "../../core/batches.js";
@@ -73,7 +73,7 @@ interface Parent {
 export interface TwinHost {
   /** Whether this node's topology has the partition. Its family may then hold a replica. */
   exists(partition: PartitionId): boolean;
-  /** Whether the disk has room for the partition's twin, beside the incomplete twins that will be sealed before it. */
+  /** Whether the disk has room for the partition's twin, beside the incomplete twins that will be cut over before it. */
   hasRoomFor(partition: PartitionId): Promise<boolean>;
   /** Called when a child that waits for this twin may no longer have to. */
   openWaitingChildren(): void;
@@ -144,20 +144,20 @@ export class Twin {
   /** Adds a mutation of the parent to `batch` once more, for the twin (L1). */
   follow(mutation: Mutation, batch: Mutation[]): void {
     const copy = this.#copy;
-    if (copy === undefined || copy.sealedAt !== undefined) return;
+    if (copy === undefined || copy.cutoverAt !== undefined) return;
     const kind = mutation.key[0];
     if (kind !== RecordKind.stream && kind !== RecordKind.outbox)
       batch.push({ ...mutation, family: copy.family });
   }
 
-  /** Called after `follow` for the entry that changes the parent's range. Seals the twin or deletes it, in the same batch. */
+  /** Called after `follow` for the entry that changes the parent's range. Ends the twin or deletes it, in the same batch. */
   rangeChanged(before: PartitionRange, entry: Applied, batch: Mutation[]): void {
     const copy = this.#copy;
-    if (copy === undefined || copy.sealedAt !== undefined) return;
+    if (copy === undefined || copy.cutoverAt !== undefined) return;
     const { depth, begin, isForced } = this.#parent.range;
     if (depth === before.depth && begin === copy.begin) return;
     if (depth > before.depth && !isForced && this.isReadyFor(before.begin)) {
-      copy.sealedAt = { index: entry.index, ballot: entry.ballot };
+      copy.cutoverAt = { index: entry.index, ballot: entry.ballot };
       batch.push(markOf(copy));
     } else {
       this.#copy = undefined;
@@ -202,9 +202,9 @@ export class Twin {
       const copy = this.#copy ?? (await this.#startIfBegun());
       if (copy === undefined) return;
       const { visibleIndex } = this.#parent;
-      if (copy.sealedAt !== undefined) {
-        if (visibleIndex < copy.sealedAt.index) return;
-        await this.#promote(copy, copy.sealedAt);
+      if (copy.cutoverAt !== undefined) {
+        if (visibleIndex < copy.cutoverAt.index) return;
+        await this.#promote(copy, copy.cutoverAt);
       } else if (copy.left?.length !== 0 && !copy.isComplete) {
         if (!(await background.step("split", () => this.#copyStep(copy), signal))) return;
         // Wait outside of the pause. On a disk that reads faster than it writes, the rows would pile up in memory.
@@ -236,7 +236,7 @@ export class Twin {
 
   #start(child: PartitionId, begin: number): void {
     const operationsTo = this.#parent.operations.expiredTo;
-    const copy = this.#copyOf({ child, begin, isComplete: false, operationsTo, sealedAt: undefined });
+    const copy = this.#copyOf({ child, begin, isComplete: false, operationsTo, cutoverAt: undefined });
     this.#copy = copy;
     this.#write([...emptying(copy.family), markOf(copy)]);
   }
@@ -301,7 +301,7 @@ export class Twin {
       for await (const found of operationsBetween(snapshot, source, copy.operationsTo, upTo, table)) {
         if (found.length === 0) continue;
         for (const operations of batchesOf(found, operationBytes, STEP_BYTES)) {
-          if (copy.sealedAt === undefined) await pace?.();
+          if (copy.cutoverAt === undefined) await pace?.();
           if (!this.#isCurrent(copy)) return;
           copy.recordEnds.push((copy.operationsTo = operations.at(-1)!.index));
           const value = withVersion(copy.operationsTo, encodeOperations(operations));
@@ -325,12 +325,12 @@ export class Twin {
     copy.isComplete = true;
   }
 
-  /** Makes the twin a replica that has applied the seal. It promises the seal's ballot when it is opened (L10). */
-  async #promote(copy: Copy, sealedAt: Applied): Promise<void> {
-    await this.#copyOperations(copy, sealedAt.index);
+  /** Makes the twin a replica that has applied the cutover. It promises the cutover's ballot when it is opened (L10). */
+  async #promote(copy: Copy, cutoverAt: Applied): Promise<void> {
+    await this.#copyOperations(copy, cutoverAt.index);
     if (!this.#isCurrent(copy)) return;
     const { family } = copy;
-    const applied = { family, key: APPLIED_KEY, value: encodeApplied(sealedAt) };
+    const applied = { family, key: APPLIED_KEY, value: encodeApplied(cutoverAt) };
     await this.#context.store.write([applied, { family, key: TWIN_KEY }], { sync: "always" });
     if (this.#copy === copy) this.#copy = undefined;
     this.#host.openWaitingChildren();
@@ -364,10 +364,10 @@ export async function restoreTwin(
   for (let depth = firstDepthOf(foundingCount, partition); ; depth++) {
     const child = childOf(foundingCount, partition, depth);
     if (child >= store.partitionCount) return kept;
-    const isUsable = ({ begin, isComplete: isWhole, sealedAt }: TwinRecord): boolean =>
+    const isUsable = ({ begin, isComplete: isWhole, cutoverAt }: TwinRecord): boolean =>
       isComplete &&
       isWhole &&
-      (sealedAt === undefined ? depth === range.depth && begin === range.begin : depth < range.depth);
+      (cutoverAt === undefined ? depth === range.depth && begin === range.begin : depth < range.depth);
     const record = await readTwin(store, child, isUsable);
     if (record !== undefined) kept = { ...record, child };
   }

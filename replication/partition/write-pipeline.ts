@@ -439,10 +439,10 @@ export class WritePipeline {
     return true;
   }
 
-  /** Replies like a negative result, once the seal is committed and the ballot confirmed (L9, R7). */
-  #refuseMoved({ request, settle }: PendingRequest, sealIndex: LogIndex): true {
+  /** Replies like a negative result, once the cutover is committed and the ballot confirmed (L9, R7). */
+  #refuseMoved({ request, settle }: PendingRequest, cutoverIndex: LogIndex): true {
     const moved: Settle = (result) => settle(result.kind === "done" ? { kind: "moved" } : result);
-    if (!this.#options.reads.addResult({ request, settle: moved }, NO_RESULT, sealIndex))
+    if (!this.#options.reads.addResult({ request, settle: moved }, NO_RESULT, cutoverIndex))
       settle({ kind: "elsewhere", hint: undefined });
     return true;
   }

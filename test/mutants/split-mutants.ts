@@ -60,7 +60,7 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     "L7",
-    "a partition is sealed without twins",
+    "a partition is cut over without twins",
     patch(STEPS, "?.twin.isReadyFor(id) === true", " !== undefined"),
     patch(
       "cluster/changes/split-schedule.ts",
@@ -68,7 +68,7 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
       "partition === next && twinsOf(next).some(({ twin }) => twin)",
     ),
   ),
-  mutant("L8", "a partition is sealed while items are locked", patch(STEPS, "|| !isUnlocked ")),
+  mutant("L8", "a partition is cut over while items are locked", patch(STEPS, "|| !isUnlocked ")),
   mutant(
     "L9",
     "a write is evaluated by a partition that has split",
@@ -95,13 +95,13 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     "L11",
-    "a partition is sealed before its outbox is delivered",
+    "a partition is cut over before its outbox is delivered",
     patch(STEPS, "isForced || drain(range.partition)", "true"),
   ),
   mutant(
     "L12",
-    "a closed shard goes on after the seal",
-    patch(SHARDS, "const end = range.seals[depth];", "const end = undefined;"),
+    "a closed shard goes on after the cutover",
+    patch(SHARDS, "const end = range.cutovers[depth];", "const end = undefined;"),
   ),
   mutant(
     "L13",
@@ -169,11 +169,11 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     "L19",
-    "a seal that an unsafe recovery has lost is not repeated",
+    "a cutover that an unsafe recovery has lost is not repeated",
     patch(
       STEPS,
-      'case "sealAgain":\n        return this.#seal(command, context);',
-      'case "sealAgain":\n        return UNCHANGED;',
+      'case "repeatCutover":\n        return this.#cutOver(command, context);',
+      'case "repeatCutover":\n        return UNCHANGED;',
     ),
   ),
   mutant(
@@ -192,7 +192,7 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     "L19",
-    "a recovery overlooks a seal that is not applied yet",
+    "a recovery overlooks a cutover that is not applied yet",
     patch(
       "replication/partition/applied-state.ts",
       "Math.max(log.baseIndex, this.#appliedIndex)",
@@ -201,8 +201,8 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     "L19",
-    "a child starts empty because of a recovery before its seal",
-    patch("replication/open-replicas.ts", "seal.recoveryEpoch < recoveryEpoch", "true"),
+    "a child starts empty because of a recovery before its cutover",
+    patch("replication/open-replicas.ts", "cutover.recoveryEpoch < recoveryEpoch", "true"),
   ),
   mutant(
     "L19",
@@ -232,20 +232,20 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
   mutant(
     "L21",
     "a child's shard id has the time of its stream",
-    patch(LOOKUP, "partitions.sealedAtMs(child), stream", "stream"),
+    patch(LOOKUP, "partitions.cutoverAtMs(child), stream", "stream"),
   ),
   mutant(
     "L21",
-    "shard ids do not ascend in a stream that is newer than a seal",
-    patch(LOOKUP, "stream.createdAtMs + seals", "stream.createdAtMs"),
+    "shard ids do not ascend in a stream that is newer than a cutover",
+    patch(LOOKUP, "stream.createdAtMs + cutovers", "stream.createdAtMs"),
   ),
   mutant(
     "L21",
-    "a seal is recorded with a time before that of the last",
+    "a cutover is recorded with a time before that of the last",
     patch(
       "cluster/changes/split-change.ts",
-      "Math.max(sealedAtMs, (sealTimes.at(-1) ?? 0) + 1)",
-      "sealedAtMs",
+      "Math.max(cutoverAtMs, (cutoverTimes.at(-1) ?? 0) + 1)",
+      "cutoverAtMs",
     ),
   ),
   mutant(

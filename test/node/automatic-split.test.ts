@@ -135,8 +135,8 @@ it("splits if most partitions are large, but not for one, and not within a day o
   cluster.sizes = [GB, GB, 500 * GB];
   expect(await cluster.run(20 * MINUTE_MS)).toBe(0);
   cluster.sizes = [GB, 11 * GB, 11 * GB];
-  const sealTimes = Array.from({ length: 8 }, (_, i) => cluster.clock.nowMs - 23 * 60 * MINUTE_MS + i);
-  cluster.topology = { ...cluster.topology, foundingCount: 8, sealTimes };
+  const cutoverTimes = Array.from({ length: 8 }, (_, i) => cluster.clock.nowMs - 23 * 60 * MINUTE_MS + i);
+  cluster.topology = { ...cluster.topology, foundingCount: 8, cutoverTimes };
   expect(await cluster.run(60 * MINUTE_MS)).toBe(0);
   expect(await cluster.run(2 * MINUTE_MS)).toBe(1);
 });

@@ -207,7 +207,7 @@ test("the largest allowed topology fits in one message, and so does a progress r
     clusterVersion: big,
     partitionCount: partitions,
     foundingCount: partitions,
-    sealTimes: [],
+    cutoverTimes: [],
     replicationFactor,
     members: nodes.map((id) => ({
       nodeId: id,

@@ -32,14 +32,14 @@ export function markMeetings({ cluster, watch }: Run): void {
       reached("an unsafe recovery during a restore", restores.running().length > 0);
       reached("an unsafe recovery during a split", before.split !== undefined);
     } else if (after.partitionCount > before.partitionCount) {
-      reached("a seal during a backfill", isBackfilling(node));
-      reached("a seal during a backup", backups.unfinished().length > 0);
+      reached("a cutover during a backfill", isBackfilling(node));
+      reached("a cutover during a backup", backups.unfinished().length > 0);
       reached(
-        "a seal during a restore or an import",
+        "a cutover during a restore or an import",
         restores.running().length + imports.running().length > 0,
       );
-      reached("a seal during an export", exports.running().length > 0);
-      reached("a seal during the deletion of a table", node.tables.deleted().length > 0);
+      reached("a cutover during an export", exports.running().length > 0);
+      reached("a cutover during the deletion of a table", node.tables.deleted().length > 0);
     } else if (moved.length > 0) {
       reached(
         "a decision after a move",

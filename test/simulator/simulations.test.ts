@@ -72,11 +72,11 @@ const CASES: readonly (readonly [Simulation, seeds: number, work: Readonly<Recor
     30,
     { "upgrade: finished amid faults": 1 / 3, "upgrade: rollbacks": 1 / 3, "upgrade: refused starts": 1 / 3 },
   ],
-  ["splits", 28, { "splits: seals amid faults": 5 / 6, "splits: cancels": 0, crashInSplit: 0 }],
+  ["splits", 28, { "splits: cutovers amid faults": 5 / 6, "splits: cancels": 0, crashInSplit: 0 }],
   [
     "vectors",
     8,
-    { "vectors: strong searches": 10, "vectors: final searches": 18, "splits: seals amid faults": 0 },
+    { "vectors: strong searches": 10, "vectors: final searches": 18, "splits: cutovers amid faults": 0 },
   ],
   ["batches", 4, { "batches: repeated": 5 }],
   [
@@ -89,7 +89,7 @@ const CASES: readonly (readonly [Simulation, seeds: number, work: Readonly<Recor
       "triggers: late heartbeats": 0,
       "triggers: restores": 0,
       "triggers: writes after a recovery": 0,
-      "splits: seals amid faults": 1,
+      "splits: cutovers amid faults": 1,
       workerKill: 0.5,
       workerPause: 0.5,
       workerCut: 0.5,

@@ -56,9 +56,9 @@ export class EraLogs extends LogAgreement {
 
   override forked(by: Applier, parent: number, child: number, index: number): void {
     this.#partitionCount = Math.max(this.#partitionCount, child + 1);
-    // A seal that an unsafe recovery has lost is repeated at another place (L19).
-    const [seal, known] = [this.entries(parent)[index - 1]!, this.entries(child)[index - 1]];
-    const isSame = index === this.inherited(child) && Buffer.compare(seal, known!) === 0;
+    // A cutover that an unsafe recovery has lost is repeated at another place (L19).
+    const [cutover, known] = [this.entries(parent)[index - 1]!, this.entries(child)[index - 1]];
+    const isSame = index === this.inherited(child) && Buffer.compare(cutover, known!) === 0;
     if (this.era > 0 && !isSame) this.lost(child, 0);
     super.forked(by, parent, child, index);
   }

@@ -170,7 +170,7 @@ export class LocalPartitions implements Partitions, PartitionRouter, Replicas {
   readonly current = this;
   readonly anyDepth = this;
   readonly catchUp = (): Promise<void> => Promise.resolve();
-  readonly sealedAtMs = (): number => Infinity;
+  readonly cutoverAtMs = (): number => Infinity;
   /** Called when new outbox rows of a partition become readable. */
   onOutbox: FeedDriver["notice"] | undefined;
   /** Whether the local replicas report themselves as leaders. */

@@ -18,7 +18,7 @@ interface DescribeStreamRequest {
 }
 
 const LIMIT_MAX = 100;
-/** A shard is listed for this long after its seal, which is twice as long as its records are kept. */
+/** A shard is listed for this long after its cutover, which is twice as long as its records are kept. */
 const CLOSED_SHARD_MS = 48 * 3_600_000;
 
 export const describeStream: Operation<DescribeStreamRequest> = {
@@ -90,7 +90,7 @@ export const describeStream: Operation<DescribeStreamRequest> = {
 function listedShards(stream: TableStream, { partitions, time, clock }: Services) {
   const oldestMs = time.earliest(clock.wallMs()) - CLOSED_SHARD_MS;
   return shardsOf(partitions.current.map)
-    .filter(({ closedBy }) => closedBy === undefined || partitions.sealedAtMs(closedBy) > oldestMs)
+    .filter(({ closedBy }) => closedBy === undefined || partitions.cutoverAtMs(closedBy) > oldestMs)
     .map(({ parent, closedBy, ...shard }) => ({
       ShardId: shardId(stream, shard, partitions),
       SequenceNumberRange: {

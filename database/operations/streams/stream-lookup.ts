@@ -44,7 +44,7 @@ export function trimmed(): CoveyError {
   );
 }
 
-/** A partition is one shard from each of its seals to the next (L12). */
+/** A partition is one shard from each of its cutovers to the next (L12). */
 export interface Shard {
   readonly partition: PartitionId;
   readonly depth: number;
@@ -52,7 +52,7 @@ export interface Shard {
 
 /**
  * Returns "shardId-", the shard's creation time as 20 digits of Unix milliseconds, "-", two digits of depth and six of partition.
- * The shard must be in the current map. Throws CoveyError like `PartitionRouter.sealedAtMs`.
+ * The shard must be in the current map. Throws CoveyError like `PartitionRouter.cutoverAtMs`.
  */
 export function shardId(stream: TableStream, shard: Shard, partitions: PartitionRouter): string {
   const digits = (value: number, count: number): string => String(value).padStart(count, "0");
@@ -60,13 +60,13 @@ export function shardId(stream: TableStream, shard: Shard, partitions: Partition
   return `shardId-${digits(createdAtMs, 20)}-${digits(shard.depth, 2)}${digits(shard.partition, 6)}`;
 }
 
-/** Returns the time of the seal that opened the shard. It is after that of every earlier shard, even if the stream is newer (L21). */
+/** Returns the time of the cutover that opened the shard. It is after that of every earlier shard, even if the stream is newer (L21). */
 function openedAtMs(stream: TableStream, { partition, depth }: Shard, partitions: PartitionRouter): number {
   const { foundingCount } = partitions.current.map;
   const isChild = depth === firstDepthOf(foundingCount, partition);
   const child = isChild ? partition : childOf(foundingCount, partition, depth - 1);
-  const seals = child - foundingCount + 1;
-  return Math.max(partitions.sealedAtMs(child), stream.createdAtMs + seals);
+  const cutovers = child - foundingCount + 1;
+  return Math.max(partitions.cutoverAtMs(child), stream.createdAtMs + cutovers);
 }
 
 /** Resolves to undefined if the stream has no shard with this id. Rejects with CoveyError. */
@@ -99,7 +99,7 @@ export async function mapWith(
   return isIn(map) ? map : undefined;
 }
 
-/** Returns the open shards and all their ancestors. `closedBy` is the child whose seal has closed a shard. */
+/** Returns the open shards and all their ancestors. `closedBy` is the child whose cutover has closed a shard. */
 export function shardsOf(map: PartitionMap): (Shard & { parent?: Shard; closedBy?: PartitionId })[] {
   const { foundingCount } = map;
   return map.all.flatMap((partition) => {

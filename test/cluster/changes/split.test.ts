@@ -23,8 +23,8 @@ describe("a plan to split the cluster's partitions", () => {
   });
 
   test("after a half-finished, canceled split raises the partition count to the next power of two", () => {
-    const sealed = changed(opened, { kind: "recordSeal", child: 8, sealedAtMs: 1 });
-    expect(plan(changed(sealed, { kind: "endSplit" }))).toMatchObject({ from: 9, to: 16 });
+    const cutOver = changed(opened, { kind: "recordCutover", child: 8, cutoverAtMs: 1 });
+    expect(plan(changed(cutOver, { kind: "endSplit" }))).toMatchObject({ from: 9, to: 16 });
   });
 
   test.each<[string, Topology, Partial<SplitContext>, RegExp]>([
@@ -45,9 +45,9 @@ describe("a plan to split the cluster's partitions", () => {
 
 describe("the cluster topology during partition splitting", () => {
   test("records partitions as split only in order, and only those that were cleared to start splitting", () => {
-    expect(codeOf(started, { kind: "recordSeal", child: 8, sealedAtMs: 1 })).toBe("stale");
-    expect(codeOf(opened, { kind: "recordSeal", child: 9, sealedAtMs: 1 })).toBe("stale");
-    const { partitions } = changed(opened, { kind: "recordSeal", child: 8, sealedAtMs: 1 });
+    expect(codeOf(started, { kind: "recordCutover", child: 8, cutoverAtMs: 1 })).toBe("stale");
+    expect(codeOf(opened, { kind: "recordCutover", child: 9, cutoverAtMs: 1 })).toBe("stale");
+    const { partitions } = changed(opened, { kind: "recordCutover", child: 8, cutoverAtMs: 1 });
     expect(partitions[8]).toEqual(partitions[0]);
   });
 
@@ -82,7 +82,7 @@ describe("the scheduler of partition splits", () => {
   });
 
   test("finalizes a partition's split only when every replica has a complete local copy for the new partition", () => {
-    expect(next(opened, () => ({ twins: [twin] })).commands[0]).toEqual({ partition: 0, step: "seal" });
+    expect(next(opened, () => ({ twins: [twin] })).commands[0]).toEqual({ partition: 0, step: "cutover" });
     const steps = next(opened, (nodeId) => ({
       twins: [{ ...twin, isComplete: nodeId !== "c", lacksRoom: true }],
     }));

@@ -281,24 +281,24 @@ describe("an unsafe recovery during a split (L19)", () => {
     { kind: "startSplit" },
     { kind: "openSplits", openTo: 10 },
   );
-  const sealed = changed(open, { kind: "recordSeal", child: 8, sealedAtMs: 1 });
+  const cutOver = changed(open, { kind: "recordCutover", child: 8, cutoverAtMs: 1 });
   const viewOf = (state: [string, SurvivorState]) => recoveryView(planned([state], ["a", "b"]));
 
-  it("names no partition as lost if the survivor has both halves, or has not sealed", () => {
-    expect(viewOf(survivor(sealed, "c", { lastChild: 8 })).emptied).toEqual([]);
+  it("names no partition as lost if the survivor has both halves, or has not cut over", () => {
+    expect(viewOf(survivor(cutOver, "c", { lastChild: 8 })).emptied).toEqual([]);
   });
 
   it.each([
     ["waits for its first transfer", copy(0, 0, { complete: false })],
     ["runs release 0.2.0, and offers to make it from the parent", copy(0, 0)],
   ])("names a child as lost, and restarts it on the survivor, if that %s", (_, child) => {
-    const state = survivor(sealed, "c", { copies: { 8: child } });
+    const state = survivor(cutOver, "c", { copies: { 8: child } });
     expect(planned([state], ["a", "b"]).emptied).toEqual([{ partition: 8, survivor: "c" }]);
     expect(viewOf(state).confirmation).toContain("so are all items of the partitions 8");
   });
 
   it("restarts a child on its replica, which may have its twin, and not on a node with less load", () => {
-    const joined = changed(sealed, { kind: "join", member: describeMember("d") });
+    const joined = changed(cutOver, { kind: "join", member: describeMember("d") });
     const [, state] = survivor(joined, "c");
     const copies = new Map([...state.copies].filter(([partition]) => partition !== 8));
     const plan = planned([survivor(joined, "d"), ["c", { ...state, copies }]], ["a", "b"]);
@@ -306,11 +306,11 @@ describe("an unsafe recovery during a split (L19)", () => {
   });
 
   it("does not delete an incomplete copy of a child that was once complete", () => {
-    const state = survivor(sealed, "c", { copies: { 8: copy(2, 10, { complete: false }) } });
+    const state = survivor(cutOver, "c", { copies: { 8: copy(2, 10, { complete: false }) } });
     expect(viewOf(state)).toMatchObject({ emptied: [], stuck: [8] });
   });
 
-  it("names every child that the topology lacks, up to the last one that a log has sealed", () => {
+  it("names every child that the topology lacks, up to the last one whose cutover is in a log", () => {
     expect(viewOf(survivor(open, "c", { lastChild: 9 })).emptied).toEqual([8, 9]);
   });
 });

@@ -14,7 +14,7 @@ const opened = changed(started, { kind: "openSplits", openTo: 4 });
 /** Takes one step, and another after `laterMs`. Every node reports the same. Resolves to the topology and the reason afterwards. */
 async function afterTwoSteps(
   topology: Topology,
-  { report, sealed, laterMs }: { report?: Partial<SplitReport>; sealed?: number; laterMs: number },
+  { report, cutOver, laterMs }: { report?: Partial<SplitReport>; cutOver?: number; laterMs: number },
 ): Promise<Topology & { waitingFor: string }> {
   const clock = new ManualClock();
   const errors: unknown[] = [];
@@ -37,7 +37,7 @@ async function afterTwoSteps(
     take: async (next) => void (topology = next),
     onDuty: () => true,
     reportOf: () => ({ split }) as unknown as TopologyReport,
-    sendSplitStep: async (partition) => (partition === sealed ? 1 : undefined),
+    sendSplitStep: async (partition) => (partition === cutOver ? 1 : undefined),
     sendGrow: () => undefined,
     log: () => undefined,
     fail: (error) => errors.push(error),
@@ -60,17 +60,17 @@ describe("the node that coordinates partition splitting", () => {
   });
 
   it("does not cancel the split while leftover rows are being deleted, however long that takes", async () => {
-    const seals = [2, 3].map((child) => ({ kind: "recordSeal", child, sealedAtMs: 1 }) as const);
-    const after = await afterTwoSteps(changed(opened, ...seals), {
+    const cutovers = [2, 3].map((child) => ({ kind: "recordCutover", child, cutoverAtMs: 1 }) as const);
+    const after = await afterTwoSteps(changed(opened, ...cutovers), {
       report: { unswept: [0] },
       laterMs: 2 * HOUR_MS,
     });
     expect(after.split).toMatchObject({ isCanceled: false });
   });
 
-  it("does not say that it waits for a partition whose seal it has recorded", async () => {
+  it("does not say that it waits for a partition whose cutover it has recorded", async () => {
     expect((await afterTwoSteps(opened, { laterMs: 0 })).waitingFor).toContain("partition 0");
-    expect(await afterTwoSteps(opened, { sealed: 0, laterMs: 0 })).toMatchObject({
+    expect(await afterTwoSteps(opened, { cutOver: 0, laterMs: 0 })).toMatchObject({
       partitionCount: 3,
       waitingFor: "",
     });
@@ -78,6 +78,8 @@ describe("the node that coordinates partition splitting", () => {
 
   it("records a partition as split although a forced recovery lost that fact, if the next partition has already split", async () => {
     const canceled = changed(opened, { kind: "cancelSplit" });
-    expect(await afterTwoSteps(canceled, { sealed: 1, laterMs: 1_000 })).toMatchObject({ partitionCount: 4 });
+    expect(await afterTwoSteps(canceled, { cutOver: 1, laterMs: 1_000 })).toMatchObject({
+      partitionCount: 4,
+    });
   });
 });

@@ -49,7 +49,7 @@ it("an item of a global table keeps its version, and is queued at a position of 
   ]);
 });
 
-it("a repeated command changes nothing, and neither does one that comes after the seal", () => {
+it("a repeated command changes nothing, and neither does one that comes after the cutover", () => {
   expect(effectsAt(0, rows)).toEqual([]);
   expect(effectsAt(1)).toEqual([]);
 });

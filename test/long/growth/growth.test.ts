@@ -130,7 +130,7 @@ async function splitWithoutFaults(): Promise<void> {
   expect.soft(errors).toEqual([]);
 }
 
-/** Kills a node during the copies, one between two seals and one after the last. Resolves to a Unix second between two seals. */
+/** Kills a node during the copies, one between two cutovers and one after the last. Resolves to a Unix second between two cutovers. */
 async function splitWithKills(killSink: () => Promise<void>): Promise<number> {
   const { nodes } = cluster();
   expect(await covey("split --yes --timeout 1ms", 2)).toContain("the split continues");

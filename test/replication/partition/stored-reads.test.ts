@@ -8,7 +8,7 @@ import { Locks } from "../../../replication/log/locks.js";
 import { CachedStore } from "../../../storage/cache/cached-store.js";
 import { MemoryStore } from "../../support/memory-store.js";
 
-const SPLIT = { ...NEVER_SPLIT, seals: [{ recoveryEpoch: 0, index: 1 }], sweep: "due" } as const;
+const SPLIT = { ...NEVER_SPLIT, cutovers: [{ recoveryEpoch: 0, index: 1 }], sweep: "due" } as const;
 const NO_TABLE = new CoveyError("ResourceNotFoundException", "no such table");
 
 function replica() {

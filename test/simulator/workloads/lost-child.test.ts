@@ -1,5 +1,5 @@
 /**
- * Scripted unsafe recoveries right after a seal (L19). One node of three survives, in various stages of the split. The child must
+ * Scripted unsafe recoveries right after a cutover (L19). One node of three survives, in various stages of the split. The child must
  * keep all the items that the survivor has (L22), and the plan must name it if it may lose any. All times are virtual.
  */
 import { beforeEach, expect, it } from "vitest";
@@ -22,7 +22,7 @@ let victims: SimulatedNode[];
 const run = <T>(work: Promise<T>): Promise<T> => cluster.world.within(200_000, work);
 const until = (what: string, isDone: () => boolean) => run(cluster.until(what, isDone));
 
-function isSeal({ bytes }: LogEntry): boolean {
+function isCutover({ bytes }: LogEntry): boolean {
   const entry = decodeEntry(bytes);
   const effects = entry.kind === "write" ? entry.effects : [];
   return effects.some(({ key, value }) => isRangeKey(key) && decodeRange(value).sweep === "due");
@@ -32,7 +32,7 @@ const startSplit = () =>
   run(survivor.call(({ services, topology }) => services.admin.startSplit(topology.epoch, () => undefined)));
 
 interface Stage {
-  /** The last entry of the parent's log that the survivor gets, and the last that it knows to be committed, counted from the seal. */
+  /** The last entry of the parent's log that the survivor gets, and the last that it knows to be committed, counted from the cutover. */
   readonly gets: number;
   readonly commits: number;
   readonly keepsTwin: boolean;
@@ -42,22 +42,22 @@ interface Stage {
 
 /** Splits the partition, and waits until the other two nodes have deleted the child's rows from it. No transfer gets past its first chunk. */
 async function split({ gets, commits, keepsTwin, hearsOfChild }: Stage): Promise<void> {
-  let sealIndex = Infinity;
+  let cutoverIndex = Infinity;
   let chunks = 0;
   cluster.network.intercept = ({ from, to, message }) => {
     if (to !== survivor.name) return false;
     if (message.kind === "transferChunk") return chunks++ > 0;
     const partition = "partition" in message ? message.partition : SYSTEM_PARTITION;
-    if (partition !== 0) return sealIndex < Infinity && !hearsOfChild;
-    if (message.kind !== "accept") return sealIndex < Infinity;
-    const seal = message.entries.find(isSeal);
-    if (seal !== undefined) sealIndex = seal.index;
-    if (seal !== undefined && !keepsTwin) {
+    if (partition !== 0) return cutoverIndex < Infinity && !hearsOfChild;
+    if (message.kind !== "accept") return cutoverIndex < Infinity;
+    const cutover = message.entries.find(isCutover);
+    if (cutover !== undefined) cutoverIndex = cutover.index;
+    if (cutover !== undefined && !keepsTwin) {
       survivor.lacksRoom = true;
       survivor.driver.replicaOf(0)!.twin.drop();
     }
-    if (message.entries.some(({ index }) => index > sealIndex + gets)) return true;
-    const commitIndex = sealIndex + commits;
+    if (message.entries.some(({ index }) => index > cutoverIndex + gets)) return true;
+    const commitIndex = cutoverIndex + commits;
     if (message.commitIndex <= commitIndex) return false;
     cluster.network.deliverLater({ from, to, message: { ...message, commitIndex } }, 0.5);
     return true;
@@ -110,8 +110,8 @@ const ALL = { gets: Infinity, commits: Infinity, keepsTwin: true, hearsOfChild: 
 it.each<[string, Partial<Stage>, { named: number[]; isLost: boolean }]>([
   ["has the child", {}, { named: [], isLost: false }],
   ["has the child, but not its topology", { hearsOfChild: false }, { named: [1], isLost: false }],
-  ["has yet to apply the seal", { commits: -1 }, { named: [1], isLost: false }],
-  ["has missed the seal", { gets: -1, commits: -1 }, { named: [1], isLost: false }],
+  ["has yet to apply the cutover", { commits: -1 }, { named: [1], isLost: false }],
+  ["has missed the cutover", { gets: -1, commits: -1 }, { named: [1], isLost: false }],
   ["has lost its twin, and is being sent the child", { keepsTwin: false }, { named: [1], isLost: true }],
   [
     "has lost its twin, is being sent the child, and has missed the sweep",
@@ -119,7 +119,7 @@ it.each<[string, Partial<Stage>, { named: number[]; isLost: boolean }]>([
     { named: [1], isLost: false },
   ],
   [
-    "has lost its twin, and has only an unapplied seal to tell it of the child",
+    "has lost its twin, and has only an unapplied cutover to tell it of the child",
     { commits: -1, keepsTwin: false, hearsOfChild: false },
     { named: [1], isLost: false },
   ],

@@ -1,5 +1,5 @@
 /**
- * Five nodes split. One replica dies just before its partition's seal, the other two die later, and the first returns. The
+ * Five nodes split. One replica dies just before its partition's cutover, the other two die later, and the first returns. The
  * recovery must keep the child's items, with all that belongs to them (L22). All times are virtual.
  */
 import { expect, it } from "vitest";

@@ -1,6 +1,6 @@
 /**
- * Writes to a table with an index and a stream while a split is under way. After each seal, it sends what a client or a node
- * that has missed the seal would send.
+ * Writes to a table with an index and a stream while a split is under way. After each cutover, it sends what a client or a node
+ * that has missed the cutover would send.
  */
 import type { PartitionId } from "../../../core/ids.js";
 import { firstDepthOf, parentOf } from "../../../core/partition-map.js";
@@ -63,7 +63,7 @@ export class SplitClient {
   }
 
   /** Call it when the topology has recorded the child. */
-  async afterSeal(random: Random, child: PartitionId): Promise<void> {
+  async afterCutover(random: Random, child: PartitionId): Promise<void> {
     await Promise.all([
       this.#askParent(random, child),
       this.#run.has("unsafeRecovery") || this.#repeat(random),
@@ -143,7 +143,7 @@ export class SplitClient {
     if (showsForeignRows === true)
       throw new InvariantViolation("L15", `partition ${parent} shows rows of its child`);
     if (results.some((result) => result !== undefined))
-      throw new InvariantViolation("L9", `partition ${parent} serves depth ${depth} after its seal`);
+      throw new InvariantViolation("L9", `partition ${parent} serves depth ${depth} after its cutover`);
   }
 
   /** Checks that the sweeps have corrected the statistics (L16). */

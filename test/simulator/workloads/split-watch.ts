@@ -31,7 +31,7 @@ export class SplitWatch {
   start(): void {
     const { cluster, watch } = this.#run;
     let before = cluster.newest;
-    watch.onFork = ({ name }, child) => this.#checkSeal(cluster.nodeOf(name), child);
+    watch.onFork = ({ name }, child) => this.#checkCutover(cluster.nodeOf(name), child);
     cluster.onTopology.add((node, after) => {
       this.#checkChildren(node);
       if (after.epoch === before.epoch + 1 && after.partitionCount > before.partitionCount)
@@ -48,7 +48,7 @@ export class SplitWatch {
     }
   }
 
-  /** Checks that a seal or a cancel has followed every begin (L17). */
+  /** Checks that a cutover or a cancel has followed every begin (L17). */
   checkLogs(): void {
     const { cluster, watch } = this.#run;
     if (this.#mayHaveLost) return;
@@ -68,7 +68,7 @@ export class SplitWatch {
     return this.#run.watch.logs.era > 0 || this.#run.nemesis.hasAcceptedLoss;
   }
 
-  #checkSeal(node: SimulatedNode, child: PartitionId): void {
+  #checkCutover(node: SimulatedNode, child: PartitionId): void {
     if (this.#mayHaveLost) return;
     const { cluster, watch } = this.#run;
     const founding = PartitionMap.of(cluster.newest.foundingCount);
@@ -78,7 +78,7 @@ export class SplitWatch {
       const { index } = decodePosition(positionBytesOfOutboxKey(key));
       const target = founding.of(tokenOfGlobalIndexKey(rowKeyOfOutboxKey(key)));
       if (index <= watch.logs.inherited(child) && index > (this.#fedTo.get(`${parent} ${target}`) ?? 0))
-        this.#fail("L11", `partition ${parent} was sealed before it had delivered entry ${index}`);
+        this.#fail("L11", `partition ${parent} was cut over before it had delivered entry ${index}`);
     }
   }
 

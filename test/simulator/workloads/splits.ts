@@ -1,6 +1,6 @@
 /**
  * An operator who doubles the number of partitions, and sometimes cancels that. Nodes crash right after the steps of a split,
- * and lack room for twins. Seals meet locks, slow feeds, slow disks and unsafe recoveries. When the faults end, a split can be
+ * and lack room for twins. Cutovers meet locks, slow feeds, slow disks and unsafe recoveries. When the faults end, a split can be
  * finished, and each partition then has only its own rows. The other workloads check that their data survives.
  */
 import { nextBetween, type Random } from "../../../core/random.js";
@@ -16,7 +16,7 @@ import { SplitWatch } from "./split-watch.js";
 
 const PARTITIONS_MAX = 8;
 const AMBUSHED_SHARE = 0.04;
-/** Maximum delay added to feeds and transaction decisions, so that outbox rows and locks remain at a seal (L8, L11). */
+/** Maximum delay added to feeds and transaction decisions, so that outbox rows and locks remain at a cutover (L8, L11). */
 const LATE_MS = 80;
 
 export const splits: WorkloadKind = {
@@ -32,19 +32,19 @@ export const splits: WorkloadKind = {
 };
 
 class Splits implements Workload {
-  readonly counts = { "seals amid faults": 0, cancels: 0 };
+  readonly counts = { "cutovers amid faults": 0, cancels: 0 };
   readonly #run: Run;
   readonly #client: SplitClient;
   readonly #watch: SplitWatch;
   readonly #probes: Promise<void>[] = [];
-  /** True if the run's unsafe recovery is still to come, at a seal instead of at a planned time (L19). */
-  #mayLoseSeal: boolean;
+  /** True if the run's unsafe recovery is still to come, at a cutover instead of at a planned time (L19). */
+  #mayLoseCutover: boolean;
 
   constructor(run: Run) {
     this.#run = run;
     this.#client = new SplitClient(run);
     this.#watch = new SplitWatch(run);
-    this.#mayLoseSeal =
+    this.#mayLoseCutover =
       run.has("unsafeRecovery") && run.plan.faults.every(({ kind }) => kind !== "unsafeRecovery");
     run.cluster.disturbances.add(this.#disturbance(run.world.stream("split steps")));
   }
@@ -57,7 +57,7 @@ class Splits implements Workload {
   async run(signal: AbortSignal): Promise<void> {
     const { cluster, world } = this.#run;
     const done = new AbortController();
-    this.#probeSeals(world.stream("split probes"));
+    this.#probeCutovers(world.stream("split probes"));
     await Promise.all([
       this.#operate(signal).then(() => done.abort()),
       this.#run.clients({ name: "split client", pauseMs: 150, signal: done.signal }, async (random) => {
@@ -76,13 +76,13 @@ class Splits implements Workload {
     await this.#run.clients({ name: "split operator", pauseMs: 2_000, signal }, (random) =>
       cluster.newest.split === undefined ? this.#start(random) : this.#interfere(random),
     );
-    this.counts["seals amid faults"] = cluster.partitionCount - foundingCount;
+    this.counts["cutovers amid faults"] = cluster.partitionCount - foundingCount;
     await this.#run.retry("a split is finished", async () => {
       const isDoubled = cluster.partitionCount >= 2 * foundingCount;
       if (!isDoubled) await this.#start(world.random);
       return isDoubled;
     });
-    this.#mayLoseSeal = false;
+    this.#mayLoseCutover = false;
     await this.#run.nemesis.untilIdle();
   }
 
@@ -127,12 +127,12 @@ class Splits implements Workload {
     }
   }
 
-  #probeSeals(random: Random): void {
+  #probeCutovers(random: Random): void {
     const { cluster } = this.#run;
     let child = cluster.partitionCount;
     cluster.onTopology.add(() => {
       for (; child < cluster.partitionCount; child++) {
-        this.#probes.push(this.#client.afterSeal(random, child));
+        this.#probes.push(this.#client.afterCutover(random, child));
         this.#run.start(this.#probes.at(-1)!);
       }
     });
@@ -148,7 +148,7 @@ class Splits implements Workload {
         if (command.kind === "split") {
           const name = `${command.step} ${command.id} ${partition}`;
           if (seen.size === 0) this.#atFirstBegin();
-          if (!seen.has(name) && command.step === "seal") this.#atSeal(random, partition);
+          if (!seen.has(name) && command.step === "cutover") this.#atCutover(random, partition);
           seen.add(name);
         }
         const isAwaited = command.kind === "feed" || isDecision(command);
@@ -170,13 +170,13 @@ class Splits implements Workload {
     }
   }
 
-  /** Makes a replica miss the seal (L19), or hear of the child before its twin is promoted (L10). */
-  #atSeal(random: Random, partition: number): void {
+  /** Makes a replica miss the cutover (L19), or hear of the child before its twin is promoted (L10). */
+  #atCutover(random: Random, partition: number): void {
     const { cluster, nemesis, world } = this.#run;
     const { partitionCount } = cluster;
     const disk = cluster.anyReplica(random, partition)?.disk;
-    if (this.#mayLoseSeal && nemesis.unsafeRecovery.canHit(partition)) {
-      this.#mayLoseSeal = false;
+    if (this.#mayLoseCutover && nemesis.unsafeRecovery.canHit(partition)) {
+      this.#mayLoseCutover = false;
       nemesis.loseMajority(partition, () => world.poll(2_000, () => cluster.partitionCount > partitionCount));
     } else if (disk !== undefined && random.next() < 0.5) {
       disk.readMs += 20;

@@ -1,6 +1,6 @@
-/** Readers with the habits of other programs follow a stream while 2 partitions split into 8, one seal at a time. */
+/** Readers with the habits of other programs follow a stream while 2 partitions split into 8, one cutover at a time. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { decodeSealTime, encodeSealTime } from "../../../database/commands/split-commands.js";
+import { decodeCutoverTime, encodeCutoverTime } from "../../../database/commands/split-commands.js";
 import { decodeCommand } from "../../../database/commands/write-command.js";
 import { tableRequest } from "../../support/tables.js";
 import { SimulatedCluster } from "../cluster.js";
@@ -14,12 +14,12 @@ const PARTITIONS = 8;
 const DAY_MS = 86_400_000;
 
 interface Scenario {
-  /** Changes the time that a partition reports for its seal. `seals` is the number of earlier ones. */
-  readonly reported?: (timeMs: number, seals: number, firstMs: number) => number;
+  /** Changes the time that a partition reports for its cutover. `cutovers` is the number of earlier ones. */
+  readonly reported?: (timeMs: number, cutovers: number, firstMs: number) => number;
   /** The error of all clocks after the readers have started. */
   readonly clockErrorMs?: number;
-  /** The number of seals before the table is created. */
-  readonly earlierSeals?: number;
+  /** The number of cutovers before the table is created. */
+  readonly earlierCutovers?: number;
 }
 
 interface Described {
@@ -31,11 +31,11 @@ interface Page {
   readonly NextShardIterator?: string;
 }
 
-/** A cluster whose seals wait for the test. Each request goes through a random node. */
+/** A cluster whose cutovers wait for the test. Each request goes through a random node. */
 class SteppedCluster {
   readonly cluster = new SimulatedCluster(new World(1), { nodeCount: 3, partitionCount: 2 });
   arn = "";
-  /** The ids that any node has listed while it learned of a seal. */
+  /** The ids that any node has listed while it learned of a cutover. */
   readonly shown = new Set<string>();
   #allowedCount = 2;
   #firstMs: number | undefined;
@@ -47,9 +47,10 @@ class SteppedCluster {
         const command = decodeCommand(bytes);
         if (command.kind !== "split") return await partitions.write(partition, bytes, options);
         const { partitionCount } = this.cluster;
-        if (command.step === "seal" && partitionCount >= this.#allowedCount) return encodeSealTime(undefined);
-        const timeMs = decodeSealTime(await partitions.write(partition, bytes, options));
-        return encodeSealTime(timeMs && reported(timeMs, partitionCount - 2, (this.#firstMs ??= timeMs)));
+        if (command.step === "cutover" && partitionCount >= this.#allowedCount)
+          return encodeCutoverTime(undefined);
+        const timeMs = decodeCutoverTime(await partitions.write(partition, bytes, options));
+        return encodeCutoverTime(timeMs && reported(timeMs, partitionCount - 2, (this.#firstMs ??= timeMs)));
       },
     }));
   }
@@ -63,7 +64,7 @@ class SteppedCluster {
     this.arn = Table.LatestStreamArn;
   }
 
-  async sealOne(): Promise<void> {
+  async cutOverOne(): Promise<void> {
     const { cluster } = this;
     if (cluster.partitionCount === (cluster.newest.split?.count ?? cluster.partitionCount)) {
       await cluster.until("the last split is done", () => cluster.isSettled);
@@ -72,10 +73,10 @@ class SteppedCluster {
       );
     }
     const count = ++this.#allowedCount;
-    await Promise.all(cluster.nodes.map((node) => this.#listUntilSealed(node, count)));
+    await Promise.all(cluster.nodes.map((node) => this.#listUntilCutover(node, count)));
   }
 
-  async #listUntilSealed(node: SimulatedNode, count: number): Promise<void> {
+  async #listUntilCutover(node: SimulatedNode, count: number): Promise<void> {
     const { world } = this.cluster;
     await world.poll(60_000, () => node.driver.current.map.all.length === count);
     // The stream may not exist yet.
@@ -151,15 +152,18 @@ class Reader {
 
 describe.each<[string, Scenario]>([
   ["with right clocks", {}],
-  ["with all seals in one millisecond", { reported: (_, __, firstMs) => firstMs }],
-  ["with each seal dated before the last", { reported: (_, seals, firstMs) => firstMs - seals * DAY_MS }],
+  ["with all cutovers in one millisecond", { reported: (_, __, firstMs) => firstMs }],
+  [
+    "with each cutover dated before the last",
+    { reported: (_, cutovers, firstMs) => firstMs - cutovers * DAY_MS },
+  ],
   ["after all clocks have jumped three days back", { clockErrorMs: -3 * DAY_MS }],
-  ["of a stream that was created in the middle of a split", { earlierSeals: 3 }],
+  ["of a stream that was created in the middle of a split", { earlierCutovers: 3 }],
 ])("splits %s", (_, scenario) => {
   const readers = new Map<string, Reader>();
-  /** All writes since the readers started, and those between a seal and the next poll. */
+  /** All writes since the readers started, and those between a cutover and the next poll. */
   const [writes, early]: [string[], string[]] = [[], []];
-  /** The ids that were listed before the first seal, and after each one. */
+  /** The ids that were listed before the first cutover, and after each one. */
   const listings: string[][] = [];
 
   let stepped: SteppedCluster;
@@ -172,7 +176,7 @@ describe.each<[string, Scenario]>([
       listings.push((await stepped.list()).map(({ ShardId }) => ShardId));
     };
     const script = async (): Promise<void> => {
-      for (let i = 0; i < (scenario.earlierSeals ?? 0); i++) await stepped.sealOne();
+      for (let i = 0; i < (scenario.earlierCutovers ?? 0); i++) await stepped.cutOverOne();
       await stepped.createTable();
       // This leaves the differences between healthy clocks behind, and lets the reference time begin (X21).
       await cluster.world.sleep(10_000);
@@ -182,7 +186,7 @@ describe.each<[string, Scenario]>([
       await cluster.world.sleep(10_000);
       while (cluster.partitionCount < PARTITIONS) {
         writes.push(...(await stepped.write(`before ${cluster.partitionCount}`)));
-        await stepped.sealOne();
+        await stepped.cutOverOne();
         early.push(...(await stepped.write(`after ${cluster.partitionCount}`)));
         await poll();
       }
@@ -204,7 +208,7 @@ describe.each<[string, Scenario]>([
     expect([...stepped.shown].sort()).toEqual(listings.at(-1));
   });
 
-  it("give each seal's two shards a time of their own, after that of the stream (L21)", () => {
+  it("give each cutover's two shards a time of their own, after that of the stream (L21)", () => {
     const times = listings.at(-1)!.map(createdMsOf);
     expect(new Set(times).size).toBe(times.length / 2);
   });

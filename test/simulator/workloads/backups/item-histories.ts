@@ -70,7 +70,7 @@ export function historiesOf(
 
     for (const [partition, log] of entries.entries()) {
       const { emptied } = era[partition]!;
-      const refilled = emptied === undefined ? new Set() : keysBeforeSeal(log);
+      const refilled = emptied === undefined ? new Set() : keysBeforeCutover(log);
       for (const [key, name] of names)
         if (emptied !== undefined && !isForeign(Buffer.from(key, "latin1"), emptied) && !refilled.has(key))
           histories.set(name, []);
@@ -110,10 +110,10 @@ function writesIn(log: readonly Uint8Array[]): (WriteEntry & { readonly index: n
 }
 
 /** A child that has started empty gets these rows from its parent, and so their histories go on (L22). */
-function keysBeforeSeal(log: readonly WriteEntry[]): Set<string> {
+function keysBeforeCutover(log: readonly WriteEntry[]): Set<string> {
   const keys = log.flatMap(({ effects }) => effects.map(({ key }) => key));
-  const seal = keys.findIndex(isRangeKey);
-  return new Set((seal === -1 ? keys : keys.slice(0, seal)).map(bytesToMapKey));
+  const cutover = keys.findIndex(isRangeKey);
+  return new Set((cutover === -1 ? keys : keys.slice(0, cutover)).map(bytesToMapKey));
 }
 
 function isRecordKey(key: Uint8Array): boolean {

@@ -84,7 +84,7 @@ export class StreamReader {
     }
   }
 
-  /** Whether a seal has opened shards that this reader does not know. Each opens two. */
+  /** Whether a cutover has opened shards that this reader does not know. Each opens two. */
   get #lacksShards(): boolean {
     const { partitionCount, options } = this.#run.cluster;
     return this.#places.size < 2 * partitionCount - options.partitionCount;
