@@ -9,7 +9,7 @@ import type { Family, Row } from "../../storage/store.js";
 import { AppliedState, type OnApplied } from "./applied-state.js";
 import type { ApplyPause } from "../scrub/apply-pause.js";
 import { CatchUp } from "../catch-up/catch-up.js";
-import { CurrentReads } from "./current-reads.js";
+import { EventualReads } from "./eventual-reads.js";
 import { Leadership } from "./leadership.js";
 import { LogWriter } from "./log-writer.js";
 import { LogRetention } from "../log/log-retention.js";
@@ -62,7 +62,7 @@ export class PartitionReplica {
   readonly #locks: Locks;
   readonly #pipeline: WritePipeline;
   readonly #reads: StrongReads;
-  readonly #currentReads: CurrentReads;
+  readonly #eventualReads: EventualReads;
   readonly #leadership: Leadership;
   readonly #voteRecovery: VoteRecovery;
   readonly #onApplied: OnApplied | undefined;
@@ -147,7 +147,7 @@ export class PartitionReplica {
       serve,
       wake: () => context.wake(this),
     });
-    this.#currentReads = new CurrentReads({
+    this.#eventualReads = new EventualReads({
       ...context,
       consensus: this.consensus,
       visibleIndex: () => this.visibleIndex,
@@ -296,7 +296,7 @@ export class PartitionReplica {
     const isRead = request.operation === "read";
     if (isRead && request.consistency === "eventual") {
       if (this.#leadership.isIneligible) settle({ kind: "elsewhere", hint: this.consensus.leader });
-      else this.#currentReads.read({ request, settle });
+      else this.#eventualReads.read({ request, settle });
       return;
     }
     const triesBarrier = isRead && (request.atAnyVoter || this.consensus.isLeading);
@@ -327,7 +327,7 @@ export class PartitionReplica {
    */
   cachedView(afterIndex: LogIndex): CachedView | undefined {
     const mayServe =
-      this.isAtRecordedDepth && this.#leadership.mayLead && this.#currentReads.isCurrent(afterIndex);
+      this.isAtRecordedDepth && this.#leadership.mayLead && this.#eventualReads.isCurrent(afterIndex);
     return mayServe ? this.#applied.cachedView : undefined;
   }
 
@@ -385,7 +385,7 @@ export class PartitionReplica {
         break;
       case "commitReply":
         this.consensus.receive(from, message, now);
-        this.#currentReads.onCommitReply(message);
+        this.#eventualReads.onCommitReply(message);
         break;
       default:
         this.consensus.receive(from, message, now);
@@ -435,7 +435,7 @@ export class PartitionReplica {
   giveUpRequests(): void {
     this.#lost();
     this.#reads.dropUnapplied();
-    this.#currentReads.sendElsewhere();
+    this.#eventualReads.sendElsewhere();
   }
 
   tick(nowMs: number): void {
@@ -529,7 +529,7 @@ export class PartitionReplica {
     this.#pipeline.visible(index);
     this.#onApplied?.(index, effects);
     this.#reads.visible(index);
-    this.#currentReads.visible();
+    this.#eventualReads.visible();
     if (this.isWaitingForBallot) this.#context.wake(this);
   }
 
@@ -575,7 +575,7 @@ export class PartitionReplica {
 
   #loseVote(): void {
     this.twin.drop();
-    this.#currentReads.sendElsewhere();
+    this.#eventualReads.sendElsewhere();
     this.#applied.dropHeldBack();
     this.consensus.forget();
     this.#lost();

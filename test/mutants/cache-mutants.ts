@@ -119,7 +119,7 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   byLog(
     "M7",
     "cache: a replica that is behind serves reads",
-    patch(REPLICA, " && this.#currentReads.isCurrent(afterIndex)", ""),
+    patch(REPLICA, " && this.#eventualReads.isCurrent(afterIndex)", ""),
   ),
   byLog(
     "M7",

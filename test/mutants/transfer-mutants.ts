@@ -113,7 +113,7 @@ export const TRANSFER_MUTANTS: readonly Mutant[] = [
   mutant(
     "R38",
     "every start repeats the numbers of commit questions",
-    patch("replication/partition/current-reads.ts", "firstIdOf(options.boot)", "0"),
+    patch("replication/partition/eventual-reads.ts", "firstIdOf(options.boot)", "0"),
   ),
   mutant(
     "R38",

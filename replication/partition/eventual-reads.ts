@@ -30,7 +30,7 @@ interface Waiting {
   readonly untilMs: number;
 }
 
-export interface CurrentReadsOptions {
+export interface EventualReadsOptions {
   readonly self: NodeId;
   readonly boot: BootId;
   readonly clock: Clock;
@@ -41,8 +41,8 @@ export interface CurrentReadsOptions {
   readonly serve: (read: PendingRequest) => void;
 }
 
-export class CurrentReads {
-  readonly #options: CurrentReadsOptions;
+export class EventualReads {
+  readonly #options: EventualReadsOptions;
   readonly #waiting: Waiting[] = [];
   /** Ids of the latest commit-index request and of the latest one that got a reply. */
   #asked: number;
@@ -51,7 +51,7 @@ export class CurrentReads {
   #isLeaving = false;
   #isTimed = false;
 
-  constructor(options: CurrentReadsOptions) {
+  constructor(options: EventualReadsOptions) {
     this.#options = options;
     // Ids derive from the boot id (R38). A reopened replica reuses them, but under a new epoch (R31).
     this.#asked = this.#replied = firstIdOf(options.boot);
