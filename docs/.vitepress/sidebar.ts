@@ -46,6 +46,7 @@ export function sections(): Section[] {
       "docs/global-tables.md",
       ["docs/upgrades.md", "Upgrades"],
       ["docs/operations.md", "Operations"],
+      "docs/recovery.md",
       ["docs/sizing.md", "Sizing"],
       "docs/capacity.md",
       ["docs/overload.md", "Overload"],

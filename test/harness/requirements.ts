@@ -77,7 +77,7 @@ const CHECKS = {
   ps: () => programs("ps"),
   "reader's tools": () =>
     linux() ??
-    programs("aws", "chromium", "curl", "ip", "jq", "lsof", "pytest", "script", "unshare") ??
+    programs("aws", "chromium", "curl", "duckdb", "ip", "jq", "lsof", "pytest", "script", "unshare") ??
     (spawnSync("unshare", ["--map-root-user", "--net", "true"]).status === 0 ? undefined : "user namespaces"),
   script: () => linux() ?? programs("script"),
   seaweedfs: () => (programs("weed") === undefined ? undefined : "seaweedfs from conda-forge"),
