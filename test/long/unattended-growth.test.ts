@@ -17,6 +17,8 @@ const nodes = useNodes({
   initialMembers: FOUNDERS,
   // The fixture would turn this default off.
   environment: { COVEY_SPLIT_POLICY: "automatic" },
+  // The table has a stream, so each node would first watch for its readers for 15 minutes.
+  tuning: { splitTimes: { pollMs: 10_000, settleMs: 60_000, watchMs: 0 } },
 });
 
 it("3 nodes become 24, and double their partitions by themselves", { timeout: 2 * STEP_MS }, async () => {
