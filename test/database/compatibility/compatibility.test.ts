@@ -34,18 +34,12 @@ function rowsUnder(heading: string): readonly (readonly string[])[] {
   );
 }
 
-/** Returns the documented status of an operation's parameters. */
-function documented(operation: string): { named: string[]; refused: string[]; withoutEffect: string[] } {
-  const [, works, differs, refused] = rowsUnder("Parameters").find(([names]) =>
-    names!.split(", ").includes(operation),
-  )!;
+/** Returns the parameters of an operation that the page lists as exceptions. It says that all others work. */
+function documented(operation: string): { refused: string[]; withoutEffect: string[] } {
+  const [, differs = "", refused] =
+    rowsUnder("Parameters").find(([names]) => names!.split(", ").includes(operation)) ?? [];
   const words = (text = ""): string[] => text.match(/\w+(\.\w+)?/g) ?? [];
-  const like = /^as (\w+)/.exec(works!)?.[1];
-  return {
-    named: [...words(works), ...words(differs), ...(like === undefined ? [] : documented(like).named)],
-    refused: words(refused),
-    withoutEffect: words(/([\w, ]+): no effect/.exec(differs!)?.[1]),
-  };
+  return { refused: words(refused), withoutEffect: words(/([\w, ]+): no effect/.exec(differs)?.[1]) };
 }
 
 /** Returns the structures at `path` in a request, descending through lists and maps. */
@@ -168,19 +162,18 @@ describe.each(BUILT)("the request parameters of the operation %s", (operation) =
   });
 
   it("each behave as the DynamoDB compatibility page documents them: supported, refused or ignored", async () => {
-    const { named, refused, withoutEffect } = documented(operation);
+    const { refused, withoutEffect } = documented(operation);
     const [found, said]: Json[] = [{}, {}];
     const paths = pathsOf(operation, SDK_REQUESTS.get(operation)!);
     for (const path of paths) {
       const name = path.at(-1)!;
       found![path.join(".")] = await stateOf(operation, path);
-      const usual = named.includes(path[0]!) ? "works" : "not on the page";
       said![path.join(".")] =
         refused.includes(name) || refused.includes(path.slice(-2).join("."))
           ? "refused"
           : withoutEffect.includes(name)
             ? "no effect"
-            : usual;
+            : "works";
     }
     expect(found).toEqual(said);
   });
