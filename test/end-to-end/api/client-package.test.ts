@@ -74,6 +74,7 @@ describe("the package covey-client, installed in an empty folder", () => {
       "The beans are up\n1\nthis message exists\n",
       "INSERT The beans are up\n",
       "1 ConditionalCheckFailed The beans are up\n1 Already?\n",
+      "A parcel has come\nundefined\n",
       "200\nRecipe 200\n202\n7 Recipe 7\n777 undefined\n",
     ]);
   });
