@@ -38,7 +38,7 @@ const LARGE_TAGS = Array.from({ length: 50 }, (_, i) => ({ Key: `${i}`, Value: "
 const FILLED: Record<string, readonly [limit: string, start: () => Take | Promise<Take>]> = {
   tables: ["database/operations/tables/create-table.ts", () => tables({}, 0)],
   "the bytes of definitions": [
-    "database/create-database.ts",
+    "database/coordinator.ts",
     () => tables({ Tags: LARGE_TAGS }, TENANT_BYTES_MAX - 2 ** 19),
   ],
   backups: [

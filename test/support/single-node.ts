@@ -28,11 +28,8 @@ import { derivedListOf } from "../../database/replica/derived-list.js";
 import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import { statisticsKey } from "../../database/records/record-key.js";
 import { withDerivedList } from "../../database/records/table-statistics-record.js";
-import {
-  createDatabase,
-  type DatabaseDependencies,
-  type DatabaseWithJobs,
-} from "../../database/create-database.js";
+import { createDatabase, type DatabaseWithJobs } from "../../database/create-database.js";
+import type { DatabaseDependencies } from "../../database/database-dependencies.js";
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
 import type { RequestContext } from "../../database/database.js";
 import type { FeedDriver } from "../../database/jobs/feed/feed-driver.js";
