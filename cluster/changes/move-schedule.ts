@@ -42,6 +42,8 @@ export interface MoveObservation {
    */
   readonly opened: ReadonlyMap<PartitionId, Epoch>;
   readonly reachable: ReadonlySet<NodeId>;
+  /** The nodes whose disk is almost full (S31). */
+  readonly full?: ReadonlySet<NodeId>;
   /**
    * Whether a majority of the system group has persisted the last voter change. If not, a restart could bring back the
    * old voter set, so a removed voter must keep running.
@@ -172,6 +174,8 @@ function firstStep(
   if (!replicas.some((nodeId) => observation.reachable.has(nodeId))) {
     return "no replica to copy from is reachable";
   }
+  const crowded = addedNodes(moving.configuration).find((nodeId) => observation.full?.has(nodeId));
+  if (crowded !== undefined) return `the disk of ${crowded} is almost full`;
   const transfers = transfersOf(moving, observation);
   const full = running.obstacleTo(transfers);
   if (full !== undefined) return full;

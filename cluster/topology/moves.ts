@@ -47,6 +47,7 @@ export interface MoveDriverOptions {
   readonly topology: () => Topology;
   readonly background: Pick<Background, "isYielding">;
   readonly isReachable: (nodeId: NodeId) => boolean;
+  readonly isDiskFull: (nodeId: NodeId) => boolean;
   readonly report: () => TopologyReport;
   /** Whether this node is currently responsible for executing moves. */
   readonly onDuty: () => boolean;
@@ -223,7 +224,8 @@ export class Moves {
     }
     const reachable = topology.members.map(({ nodeId }) => nodeId).filter((id) => this.#isReachable(id));
     const votersSettled = areVotersSettled(topology, (nodeId) => this.#reports.get(nodeId)?.votersEpoch);
-    return { persisted, matched, opened, votersSettled, reachable: new Set(reachable) };
+    const full = new Set(reachable.filter(this.#options.isDiskFull));
+    return { persisted, matched, opened, votersSettled, reachable: new Set(reachable), full };
   }
 
   #isReachable(nodeId: NodeId): boolean {

@@ -26,7 +26,7 @@ import type { Store } from "../../storage/store.js";
 import { judgeTopology } from "../changes/topology-judge.js";
 import { checkFences, type FenceCheckOptions } from "./fence-check.js";
 import { JoinRequests, type JoinRequestsOptions } from "./join-requests.js";
-import { Moves } from "./moves.js";
+import { Moves, type MoveDriverOptions } from "./moves.js";
 import { hasNewMoves, MoveProgress } from "./move-progress.js";
 import { estimateSizes } from "./partition-sizes.js";
 import { Splits, type SplitsOptions } from "./splits.js";
@@ -56,6 +56,7 @@ export interface TopologyDriverOptions
   extends
     Pick<FenceCheckOptions, "commitBarrier" | "dial">,
     Pick<JoinRequestsOptions, "clusterName" | "joining" | "runningAs">,
+    Pick<MoveDriverOptions, "isDiskFull">,
     Pick<SplitsOptions, "sendSplitStep">,
     Pick<TopologyApplierOptions, "growStore"> {
   readonly self: NodeId;

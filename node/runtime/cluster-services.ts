@@ -534,6 +534,7 @@ export class ClusterServices {
         policy: { rebalance: config.joinPolicy, replace: config.replacePolicy },
         isDead: ({ nodeId }) => this.members.isDead(nodeId),
       },
+      isDiskFull: (nodeId) => this.members.fullAmong([nodeId]) !== undefined,
       mayBeOutdated: () => isDistrusted(directory.storeState) || directory.storeState.isLossUnrecorded,
       dial: (nodes) => transport.dial(nodes),
       commitBarrier: (partition) =>

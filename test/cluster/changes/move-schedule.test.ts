@@ -23,6 +23,7 @@ class Cluster {
   readonly matched = new Map<number, Set<string>>();
   readonly opened = new Map<number, number>();
   readonly reachable = new Set<string>();
+  readonly full = new Set<string>();
   votersSettled = true;
   /** Each partition's configuration history. */
   readonly history: Configuration[][];
@@ -226,6 +227,17 @@ describe("a committed rebalancing plan", () => {
     cluster.run();
     cluster.votersSettled = true;
     expect(cluster.schedule().changes).toEqual([{ kind: "drop", nodeId: "d" }]);
+  });
+
+  test("starts no copy to a node whose disk is almost full, and says so", () => {
+    const cluster = new Cluster(topologyOf([..."abcd"]));
+    for (const nodeId of "abc") cluster.full.add(nodeId);
+    cluster.plan({ kind: "decommission", nodeId: "d" });
+    cluster.settle();
+    expect(cluster.schedule().changes.map(({ kind }) => kind)).not.toContain("addLearners");
+    expect(cluster.schedule().waiting[0]?.reason).toMatch(/^the disk of [abc] is almost full$/);
+    cluster.full.clear();
+    expect(cluster.schedule().changes.map(({ kind }) => kind)).toContain("addLearners");
   });
 
   test("can be canceled at every step", () => {
