@@ -246,6 +246,7 @@ class CoveyNode implements RunningNode {
       waitingFor: () => runtime.waitingFor(),
       isDiskStalled: () => this.#disk.stalled,
       isDiskFull: () => reserve.isFull,
+      failingProviders: () => this.#endpoints.failingProviders(),
     });
     monitor.start();
     this.#monitor = monitor;

@@ -78,6 +78,8 @@ const READY_POLL_MS = 100;
 const CONSOLE_DIRECTORY = join(import.meta.dirname, "../console");
 
 export class Endpoints {
+  /** See `OpenIdentities`. */
+  failingProviders = (): string[] => [];
   readonly #options: EndpointsOptions;
   readonly #drains: (() => Promise<void>)[] = [];
   /** Cleanups for the started parts, in start order. */
@@ -222,10 +224,16 @@ export class Endpoints {
   #startIam(): IamApi | undefined {
     const { identities, metrics, services, database } = this.#options;
     if (identities === undefined) return undefined;
-    const { iam, flush, stop } = openIdentities(this.#options, identities, metrics.registry, {
-      agreedMs: () => services()?.replication.agreedMs(),
-      isOpen: () => database.isOpen,
-    });
+    const { iam, flush, stop, failingProviders } = openIdentities(
+      this.#options,
+      identities,
+      metrics.registry,
+      {
+        agreedMs: () => services()?.replication.agreedMs(),
+        isOpen: () => database.isOpen,
+      },
+    );
+    this.failingProviders = failingProviders;
     this.#drains.push(flush);
     this.#cleanups.push(async () => stop());
     return iam;

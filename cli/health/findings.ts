@@ -298,7 +298,14 @@ function securityTroubles(nodes: readonly Reachable[]): Trouble[] {
     what: keyof Reachable["details"]["security"],
     trouble: (names: string) => Trouble,
   ): Trouble[] => forNodes(exposed, ({ details }) => !details.security[what], trouble);
+  const failing = new Set(nodes.flatMap(({ details }) => details.failingProviders ?? []));
   return [
+    ...Array.from(failing, (provider) =>
+      warning(
+        `The keys of the identity provider ${provider} cannot be fetched, so its next key will be refused.`,
+        runbook("ProviderUnreachable"),
+      ),
+    ),
     ...lacking("verifiesSignatures", (names) =>
       problem(
         `Anyone who reaches ${names} can read and change all data.`,

@@ -33,6 +33,7 @@ export interface NodeMonitorOptions extends ProcessContext {
   readonly waitingFor: () => string;
   readonly isDiskStalled: () => boolean;
   readonly isDiskFull: () => boolean;
+  readonly failingProviders: () => string[];
 }
 
 /** Call after `services` have started. */
@@ -110,6 +111,7 @@ class OwnReport implements Own {
         busiestReplicas: this.#options.work.report().replicas,
         kernelBootId: directory.machineBoot,
         openFilesMax,
+        failingProviders: this.#options.failingProviders(),
         splitPolicy: config.splitPolicy,
         unknownStreamReaders: services.database.inspector.tablesWithUnknownReaders().slice(-NAMED_MAX - 1),
         security: {

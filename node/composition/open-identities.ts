@@ -17,6 +17,8 @@ export interface OpenIdentities {
   readonly iam: IamApi;
   /** Stores the uses that this node has noted. Never rejects. */
   readonly flush: () => Promise<void>;
+  /** Returns the names of the providers whose keys this node could not fetch at its last attempt. */
+  readonly failingProviders: () => string[];
   readonly stop: () => void;
 }
 
@@ -73,6 +75,8 @@ export function openIdentities(
     void storeUses();
   });
   return {
+    failingProviders: () =>
+      tokens.providers().flatMap((one) => (tokens.keysOf(one).problem === undefined ? [] : one.name)),
     iam: new IamApi({ identities, clock, agreedMs, tokens }),
     flush: () => within(clock, FLUSH_MS, storeUses),
     stop,

@@ -144,6 +144,10 @@ describe("covey doctor", () => {
     [cluster(busy(0.9, { uptimeMs: 5_000 })), /^$/],
     [cluster({ zone: "a" }, { zone: "a" }), /^warning zones/],
     [cluster(security({ verifiesSignatures: false })), /^problem security Anyone who reaches c/],
+    [
+      cluster({ details: nodeDetails({ failingProviders: ["id.example"] }) }),
+      /^warning security .*id.example/,
+    ],
     [cluster(security({ usesTls: false })), /^problem security .*--tls/],
     [cluster(security({ encryptsAtRest: false })), /^warning security/],
     [cluster(security({ usesTls: false, isExposed: false })), /^$/],

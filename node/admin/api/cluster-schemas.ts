@@ -61,6 +61,10 @@ export const nodeDetails = z.object({
     .describe(
       "How far the cluster's clocks have jumped ahead, while expiry still ignores that; otherwise 0.",
     ),
+  failingProviders: z
+    .array(z.string())
+    .optional()
+    .describe("The identity providers whose keys it could not fetch at its last attempt."),
   splitPolicy: z.enum(["automatic", "always", "manual"]).optional().describe("The node's setting."),
   unknownStreamReaders: z
     .array(z.string())

@@ -316,6 +316,9 @@ it("last uses survive a restart of all nodes, which then report the issuer that 
   expect(role).toMatch(/^last used 2/m);
   expect(providers).toContain("ECONNREFUSED");
   expect(await metric("covey_auth_provider_failing")).toBe(1);
+  await until("the nodes report it to covey doctor", async () =>
+    /"failingProviders":\["/.test(await (await nodes.adminPage(0, "/cluster/nodes")).text()),
+  );
   await until("the log has a warning", () =>
     nodes.log(0).includes("cannot fetch the keys of an identity provider"),
   );
