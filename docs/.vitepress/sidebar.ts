@@ -34,6 +34,7 @@ export function sections(): Section[] {
       ["docs/sinks.md", "Sinks"],
       ["docs/search-sync.md", "Search indexes"],
       "docs/terraform.md",
+      "docs/recipes.md",
       ["examples/README.md", "Examples"],
     ]),
     section("Data modeling", ["docs/modeling/leaderboard.md", ...folder("docs/modeling")]),
