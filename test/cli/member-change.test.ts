@@ -42,7 +42,10 @@ it("a decommission command returns when somebody cancels the decommission", asyn
 });
 
 it("covey rebalance suggests running covey split if the cluster has too few partitions", async () => {
-  await node.set("node-1", { ...topology(7, "active"), view: { splitAdvice: 'They are too few. Run "covey split".' } });
+  await node.set("node-1", {
+    ...topology(7, "active"),
+    view: { splitAdvice: 'They are too few. Run "covey split".' },
+  });
   const plan = {
     planId: "p",
     basedOn: 7,

@@ -116,6 +116,21 @@ Outputs:
     });
   });
 
+  it("compares objects by their members", () => {
+    const { tables } = read({
+      Conditions: {
+        Never: {
+          "Fn::Equals": [
+            { a: 1, b: 1 },
+            { a: 2, b: 1 },
+          ],
+        },
+      },
+      Resources: { Off: { ...table({}), Condition: "Never" } },
+    });
+    expect(tables).toEqual([]);
+  });
+
   it("does not evaluate foreign resources, nor those whose condition is false", () => {
     const Off = { ...table({ Nonsense: 1 }), Condition: "Never" };
     const { tables, application } = read({
