@@ -155,7 +155,7 @@ export class Recovery {
       if (!isDead(member))
         return refused(
           "wrongState",
-          `${member.name} (${member.nodeId}) is alive: only dead members can be declared lost`,
+          `${member.name} (${member.nodeId}) is alive: only dead members can be declared lost. If it is down, ask again in a minute, when this node is sure of that`,
         );
       if (!lost.includes(member)) lost.push(member);
     }
