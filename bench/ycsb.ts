@@ -1,6 +1,6 @@
 /**
- * The published benchmark: Covey beside etcd, dynalite, another build and any DynamoDB endpoint. `docs/performance.md`
- * describes the method, and `README.md` the options.
+ * The published benchmark: Covey beside etcd, dynalite, another build and any DynamoDB endpoint. `README.md` has
+ * its method, options and results.
  */
 import { orUsage } from "../test/simulator/seeds/usage.js";
 import { withServers } from "./cluster/with-servers.js";

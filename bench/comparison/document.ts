@@ -1,4 +1,4 @@
-/** The generated text of `README.md` and `docs/performance.md`. */
+/** The generated text of `README.md` and `bench/README.md`. */
 import { CONNECTIONS, loadName, type Load, type Part } from "../options.js";
 import { machineLines } from "../report.js";
 import { isYcsb, YCSB } from "../ycsb/workloads.js";

@@ -6,7 +6,6 @@ import { overviewOf, sectionOf } from "./document.js";
 import type { Run } from "./plan.js";
 import { sizingBlocks } from "./sizing.js";
 
-const CPU_PICTURE = "![Covey's CPU per operation, as a multiple of the other servers']";
 const LATENCY_PICTURE = "![The latency of PutItem on three nodes against the offered load]";
 
 /** Rejects if the file holds anything but results of this benchmark. */
@@ -44,19 +43,16 @@ async function publishComparisons(runs: readonly Run[], root: URL): Promise<void
   const latency = runs.find(({ part }) => part === "latency");
   const atFullLoad = runs.filter((run) => run !== latency);
   const overview: string[] = [];
-  const sections = runs.map(sectionOf);
   if (latency !== undefined) {
     await writeFile(new URL("docs/latency.svg", root), latencyChart(latency));
     overview.push(`${LATENCY_PICTURE}(docs/latency.svg)`);
-    sections.splice(runs.indexOf(latency) + 1, 0, `${LATENCY_PICTURE}(latency.svg)`);
   }
   if (atFullLoad.length > 0) {
     await writeFile(new URL("docs/performance.svg", root), cpuChart(atFullLoad));
     overview.unshift(overviewOf(atFullLoad));
-    sections.unshift(`${CPU_PICTURE}(performance.svg)`);
   }
   await replaceBlocks(new URL("README.md", root), { results: overview.join("\n\n") });
-  await replaceBlocks(new URL("docs/performance.md", root), { results: sections.join("\n\n") });
+  await replaceBlocks(new URL("bench/README.md", root), { results: runs.map(sectionOf).join("\n\n") });
 }
 
 async function replaceBlocks(file: URL, blocks: Record<string, string>): Promise<void> {

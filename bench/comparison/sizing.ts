@@ -1,4 +1,4 @@
-/** The generated text of `docs/sizing.md`. That page explains the assumptions and has the sources of the prices. */
+/** The generated text of `docs/sizing.md`. That page explains the assumptions, and `bench/README.md` has the prices. */
 import { conditionsOf, costTable, tableOf } from "./document.js";
 import type { Run } from "./plan.js";
 import { numberText } from "./summary.js";

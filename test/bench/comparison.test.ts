@@ -81,7 +81,7 @@ test("the benchmark warms each server until its cost has settled, and gives up o
 
 describe("the documents that the benchmark writes", () => {
   const REPOSITORY = new URL("../../", import.meta.url);
-  const PAGES = ["README.md", "docs/performance.md", "docs/sizing.md"];
+  const PAGES = ["README.md", "bench/README.md", "docs/sizing.md"];
   const read = (root: URL, file: string) => readFileSync(new URL(file, root), "utf8");
 
   function copyOfDocuments(): URL {
@@ -120,7 +120,7 @@ describe("the documents that the benchmark writes", () => {
   test("are what docs/performance.json gives; if not, run bench:ycsb with --from docs/performance.json --docs", async () => {
     const root = copyOfDocuments();
     await publish([], root);
-    for (const file of ["README.md", ...readdirSync(new URL("docs", root)).map((name) => `docs/${name}`)])
+    for (const file of [...PAGES, ...readdirSync(new URL("docs", root)).map((name) => `docs/${name}`)])
       expect(read(root, file), file).toBe(read(REPOSITORY, file));
   });
 
@@ -134,8 +134,8 @@ describe("the documents that the benchmark writes", () => {
     expect(read(root, "README.md")).toContain(
       "| PutItem of 400 bytes | 3 nodes / rival | 400 / 500 † | 0.80 (",
     );
-    const page = read(root, "docs/performance.md");
-    expect(page).toMatch(/^# Performance.*bytes \| Covey \| 400 .*updates \| Covey \| 600 .*## Method/s);
+    const page = read(root, "bench/README.md");
+    expect(page).toMatch(/^# bench.*bytes \| Covey \| 400 .*updates \| Covey \| 600 .*## Prices/s);
     expect(page).not.toContain("bytes | Covey | 600");
   });
 
@@ -145,7 +145,7 @@ describe("the documents that the benchmark writes", () => {
       PARTS.map((part) => runOf(part, 600, NaN)),
       root,
     );
-    const page = read(root, "docs/performance.md");
+    const page = read(root, "bench/README.md");
     expect(page).toContain("| endpoint | unknown | unknown |");
     expect(page).toContain("had not settled");
     expect(page.match(/\d+\/s(?=.*fell behind)/g)).toEqual(["200/s"]);
