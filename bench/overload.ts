@@ -11,17 +11,16 @@
  */
 import { execFileSync } from "node:child_process";
 import { resolve } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { CoveyClient } from "../client/index.js";
 import { BenchCluster, FULL_SECURITY, OWN_BUILD } from "./cluster/bench-cluster.js";
-import { createUser } from "./cluster/bench-user.js";
 import { withServers } from "./cluster/with-servers.js";
 import { putOverHttp } from "./load/http-table.js";
 import { median, quantile } from "./load/quantile.js";
 import { nearItemRequests, setUpRequests, SMALL_ITEMS, TABLES, type LoadName } from "./overload/loads.js";
-import { Tenant, type Run, type Sample } from "./overload/tenant.js";
+import { errorsOf, latencies, ms, servedPerSecond } from "./overload/samples.js";
+import { tenantOf, type Run, type Tenant } from "./overload/tenant.js";
 import { tableInput, vectorItem } from "./vectors/requests.js";
 
 const CONNECTIONS = {
@@ -164,39 +163,6 @@ async function createTables(cluster: BenchCluster): Promise<void> {
   } finally {
     client.close();
   }
-}
-
-async function tenantOf(cluster: BenchCluster, name: string, tables: readonly string[]): Promise<Tenant> {
-  const Resource = tables.map((table) => `arn:aws:dynamodb:*:*:table/${table}`);
-  const Statement = [
-    { Effect: "Allow", Action: "dynamodb:*", Resource },
-    { Effect: "Allow", Action: "dynamodb:DescribeEndpoints", Resource: "*" },
-  ];
-  const policy = { Version: "2012-10-17", Statement };
-  const credentials = await createUser(cluster, name, policy);
-  // Let the policy reach the other nodes.
-  await sleep(500);
-  return new Tenant({ addresses: cluster.httpAddresses, ca: (await cluster.access()).ca, credentials });
-}
-
-/** Counts up to the last response, so that a backlog at the end lowers the rate. */
-function servedPerSecond(samples: readonly Sample[]): number {
-  const endMs = samples.reduce((max, { dueMs, latencyMs }) => Math.max(max, dueMs + latencyMs), 0);
-  return (samples.reduce((sum, { served }) => sum + served, 0) * 1_000) / endMs;
-}
-
-function latencies(samples: readonly Sample[]): number[] {
-  return samples.map(({ latencyMs }) => latencyMs);
-}
-
-function errorsOf(samples: readonly Sample[]): string {
-  const counts = new Map<string, number>();
-  for (const { error } of samples) if (error !== undefined) counts.set(error, (counts.get(error) ?? 0) + 1);
-  return [...counts].map(([error, count]) => `, ${count} ${error}`).join("") || ", no errors";
-}
-
-function ms(value: number): string {
-  return `${value.toFixed(value < 100 ? 1 : 0)} ms`;
 }
 
 function percent(part: number): string {

@@ -47,6 +47,10 @@ export const LOADS = {
         ? ["PutItem", { TableName: TABLES.quiet, Item: smallItem((i % 200) * 50, i) }]
         : ["GetItem", { TableName: TABLES.quiet, Key: key(((i - 1) % 200) * 50), ConsistentRead: true }],
   },
+  quietPut: {
+    count: 400,
+    request: (i) => ["PutItem", { TableName: TABLES.quiet, Item: smallItem((i % 200) * 50, i) }],
+  },
   put: {
     count: 6_000,
     request: (i) => [

@@ -25,7 +25,7 @@ const options = JSON.parse(process.argv[2]!) as TenantOptions;
 let connections: HttpConnection[] = [];
 let usedMs = 0;
 let sent = 0;
-const GREETING = signed("DescribeEndpoints", {});
+const GREETING = signed(0, "DescribeEndpoints", {});
 
 process.once("disconnect", () => process.exit(0));
 process.on("message", (run: Run) => void execute(run).then((samples) => process.send!(samples)));
@@ -38,11 +38,14 @@ async function execute(run: Run): Promise<Sample[]> {
     connections = await forEachBounded(all, reconnects ? all.length : 16, (_, i) => open(i));
   }
   const load: Load = LOADS[run.load];
-  const requests = Array.from({ length: load.count }, (_, i) => signed(...load.request(i)));
+  const ofUsers = Array.from({ length: run.users ?? 1 }, (_, user) =>
+    Array.from({ length: load.count }, (_, i) => signed(user, ...load.request(i))),
+  );
+  const requestsOf = new Map(connections.map((connection, i) => [connection, ofUsers[i % ofUsers.length]!]));
   const samples: Sample[] = [];
   const startMs = performance.now();
   const send = async (connection: HttpConnection, dueMs: number): Promise<Sample> => {
-    const { head, idAt, body } = requests[++sent % requests.length]!;
+    const { head, idAt, body } = requestsOf.get(connection)![++sent % load.count]!;
     const request = Buffer.concat([head, body]);
     request.write(String(sent).padStart(ID_DIGITS, "0"), idAt, "latin1");
     const { status, body: response } = await connection.exchange(request);
@@ -102,7 +105,11 @@ async function atRate(
   while (free.length < all.length) await sleep(10);
 }
 
-function signed(operation: string, input: object): { head: Buffer; idAt: number; body: Buffer } {
+function signed(
+  user: number,
+  operation: string,
+  input: object,
+): { head: Buffer; idAt: number; body: Buffer } {
   const body = Buffer.from(JSON.stringify(input));
   const headers = {
     host: HOST,
@@ -112,7 +119,7 @@ function signed(operation: string, input: object): { head: Buffer; idAt: number;
     "amz-sdk-request": "attempt=1; max=1",
   };
   const signing = {
-    credentials: options.credentials,
+    credentials: options.credentials[user]!,
     service: "dynamodb",
     region: "us-east-1",
     nowMs: Date.now(),
