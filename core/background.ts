@@ -2,11 +2,12 @@
  * Makes a node's background work yield to clients (S25). The work is cut into steps of a few milliseconds, which start
  * in the order of their arrival, one per event-loop turn. While there are no clients, that is all.
  *
- * While clients are active, steps run one at a time, and each is followed by a pause in proportion to how long it took.
- * The pause is longer if the machine is short of CPU, because then the work also delays other processes, such as the
- * other nodes on this machine. This affects only when work runs, never its result.
+ * While clients are active, steps run one at a time, in a `DutyCycle`. Its pauses are longer if the machine is short of CPU,
+ * because then the work also delays other processes. This affects only when work runs, never its result.
  */
 import type { Clock } from "./clock.js";
+import { DutyCycle } from "./duty-cycle.js";
+import { SLICE_MS } from "./scheduler.js";
 
 export const DEFAULT_BACKGROUND_PERCENT = 20;
 /** A step that is still waiting for something after this long counts as finished, so that it holds up no other. */
@@ -15,8 +16,6 @@ export const STEP_MS_MAX = 10;
 export const WAIT_MS_MAX = 1_000;
 /** A busy machine divides the share by at most this much. */
 const CONTENTION_MAX = 4;
-/** The length of the steps into which `pacer` cuts a loop. */
-const SLICE_MS = 3;
 /** A node with clients tells its peers this often. */
 const ANNOUNCE_MS = 1_000;
 /** Clients count as active for this long after a request or an announcement. */
@@ -58,11 +57,10 @@ export class Background {
   readonly #options: BackgroundOptions;
   /** In the order of their arrival. */
   readonly #waiting = new Set<Waiter>();
-  #clientsUntilMs = -Infinity;
+  readonly #dutyCycle: DutyCycle;
   #announcedMs = -Infinity;
   /** Number of unfinished steps that began while clients were active. */
   #running = 0;
-  #restUntilMs = -Infinity;
   #isScheduled = false;
   #cancelTimer: (() => void) | undefined;
   /** The step that began last, until it ends. */
@@ -71,16 +69,17 @@ export class Background {
 
   constructor(options: BackgroundOptions) {
     this.#options = options;
+    this.#dutyCycle = new DutyCycle(options.clock, options.percent ?? DEFAULT_BACKGROUND_PERCENT);
   }
 
   /** Whether clients are active, at this node or another. */
   get isYielding(): boolean {
-    return this.#options.clock.monotonicMs() < this.#clientsUntilMs;
+    return this.#options.clock.monotonicMs() < this.#dutyCycle.protectsUntilMs;
   }
 
   /** Records that this node is serving a client. `nowMs` is the monotonic time, which the caller has at hand. */
   clientSeen(nowMs: number): void {
-    this.#clientsUntilMs = nowMs + ACTIVE_MS;
+    this.#dutyCycle.protectsUntilMs = nowMs + ACTIVE_MS;
     if (nowMs - this.#announcedMs < ANNOUNCE_MS) return;
     this.#announcedMs = nowMs;
     this.#options.announceClients?.();
@@ -88,7 +87,7 @@ export class Background {
 
   /** Records that another node has announced clients. */
   clientsElsewhere(): void {
-    this.#clientsUntilMs = this.#options.clock.monotonicMs() + ACTIVE_MS;
+    this.#dutyCycle.protectsUntilMs = this.#options.clock.monotonicMs() + ACTIVE_MS;
   }
 
   /** Runs `work` as one step, and returns its result. It runs without further delay once `signal` is aborted. */
@@ -165,7 +164,7 @@ export class Background {
 
   /** Counts a step as running. Returns the function that ends it and starts the pause after it. */
   #measure(): () => void {
-    const { clock, percent = DEFAULT_BACKGROUND_PERCENT, contention } = this.#options;
+    const { clock, contention } = this.#options;
     const startMs = clock.monotonicMs();
     let isEnded = false;
     const end = (): void => {
@@ -173,10 +172,7 @@ export class Background {
       isEnded = true;
       cancel();
       this.#running--;
-      const nowMs = clock.monotonicMs();
-      const slowdown = Math.min(contention?.() ?? 1, CONTENTION_MAX);
-      const restMs = (nowMs - startMs) * (100 / percent - 1) * slowdown;
-      this.#restUntilMs = Math.min(Math.max(this.#restUntilMs, nowMs) + restMs, nowMs + WAIT_MS_MAX);
+      this.#dutyCycle.charge((clock.monotonicMs() - startMs) * Math.min(contention?.() ?? 1, CONTENTION_MAX));
       this.#schedule();
     };
     const cancel = clock.after(STEP_MS_MAX, end);
@@ -197,8 +193,9 @@ export class Background {
     const [first] = this.#waiting;
     if (first === undefined) return;
     const { clock } = this.#options;
-    const freeMs = this.#running > 0 ? Infinity : this.#restUntilMs;
-    const waitMs = Math.min(freeMs, first.sinceMs + WAIT_MS_MAX, this.#clientsUntilMs) - clock.monotonicMs();
+    const { protectsUntilMs, pausedUntilMs } = this.#dutyCycle;
+    const freeMs = this.#running > 0 ? protectsUntilMs : pausedUntilMs;
+    const waitMs = Math.min(freeMs, first.sinceMs + WAIT_MS_MAX) - clock.monotonicMs();
     if (waitMs <= 0) first.start();
     else this.#cancelTimer = clock.after(Math.ceil(waitMs), () => this.#schedule());
   }

@@ -1,16 +1,15 @@
 /**
  * Shares a node's event loop between principals, by the time that each has really used (S23). Work runs in steps. In each
- * turn of the event loop, a principal's steps may take one time slice, and its further steps wait for the next turn.
- * Those who have used the least time lately go first. This affects only when work runs, never its result.
+ * turn of the event loop, a principal's steps may take one time slice, and a client's start only until other clients have used
+ * two. Further steps wait, and those who have used the least lately go first. This affects when work runs, never its result.
  *
- * A step cannot be interrupted. So a principal whose step has overrun the slice then pauses, while a lighter one sends requests.
- * Going last would not be enough: each request waits several times for the disk or a peer, and another long step would
- * start in each of those gaps.
- *
- * The model is Seastar's scheduling groups, with its task quota as the slice. See ADR 0037.
+ * A step cannot be interrupted. So clients whose steps keep overrunning the slice count as costly. They all share one slice, and
+ * one `DutyCycle` while other clients send requests. Going last would not be enough: each request waits several times for the
+ * disk or a peer, and another long step would start in each of those gaps. See ADRs 0037 and 0058.
  */
 import { BoundedMap } from "./bounded-map.js";
 import type { Clock } from "./clock.js";
+import { DutyCycle } from "./duty-cycle.js";
 import type { PartitionId } from "./ids.js";
 import { StepTimes, type StepKind } from "./step-times.js";
 
@@ -22,33 +21,23 @@ const OWN_PREFIX = "covey:";
 export const SLICE_MS = 3;
 /** The slice of a principal that yields to a lighter one. */
 export const YIELDING_SLICE_MS = 1;
-/** Once others have used this much of a turn, a principal waits for the next one. */
-export const TURN_MS = 20;
 /** Recent use of time decays with this time constant. A principal counts as present for as long after its last step. */
 const RECENT_MS = 1_000;
 /** A principal yields if its recent use is above this, and at least twice that of another one. */
 const HEAVY_MS = 50;
-/** A principal that yields pauses for this many times its overrun, so that its long steps get a quarter of the time. */
-const PAUSE_FACTOR = 3;
-/** That pause ends once no other client has been seen for this long. So a rare request costs the principal little. */
-const QUIET_MS = 30;
-/** But it lasts this long, because requests that arrived during the long step may not have been read yet. */
-const READ_MS = 2;
-/** Every principal pauses for as long as its overrun exceeds this, so that the node still answers its peers. */
-const OVERRUN_MS_MAX = 50;
-const PAUSE_MS_MAX = 2_000;
+/** A client is costly while its debt is above this. No step adds more, so one garbage collection cannot make it so. */
+const DEBT_MS = 50;
+/** Costly clients stop pausing once no other client has been seen for this long. So a rare request costs them little. */
+const QUIET_MS = 200;
 /** Less work than this does not schedule the end of a turn, which would cost a lone request a few percent. */
 const UNNOTICED_MS = 0.25;
 const PRINCIPALS_MAX = 10_000;
 
 type TurnClock = Pick<Clock, "monotonicMs" | "after" | "atTurnEnd">;
 
-/** Steps of one principal that wait for time, first come, first served. */
-class Queue {
-  /** In this turn. */
-  usedMs = 0;
-  readonly waiting: (() => void)[] = [];
-}
+/** Each principal has two queues, so that its GetItems and PutItems do not wait for its Scans. */
+const [SHORT, LONG] = [0, 1] as const;
+type Lane = typeof SHORT | typeof LONG;
 
 /** What the scheduler knows about one principal. */
 class Group {
@@ -58,34 +47,42 @@ class Group {
   readonly times: StepTimes;
   /** Since the last `takeTimeByPrincipal`. */
   unreportedMs = 0;
-  /** Separate queues, so that a principal's GetItems and PutItems do not wait for its Scans. */
-  readonly short = new Queue();
-  readonly long = new Queue();
+  /** By lane: the time used in this turn, and the steps that wait for time, first come, first served. */
+  readonly usedMs: [number, number] = [0, 0];
+  readonly waiting: [(() => void)[], (() => void)[]] = [[], []];
   /** As of `updatedMs`. */
   recentMs = 0;
   updatedMs = -Infinity;
-  /** When it last ran a step or waited for one. */
+  /** When its last step ended. */
   seenMs = -Infinity;
-  isActive = false;
+  debtMs: number;
   isYielding = false;
-  isPaused = false;
 
   constructor(principal: string, times: StepTimes) {
     this.principal = principal;
     this.isClient = !principal.startsWith(OWN_PREFIX);
     this.times = times;
+    // A newcomer has half the credit of a client that is known to be light.
+    this.debtMs = this.isClient ? DEBT_MS / 2 : 0;
   }
 
-  get sliceMs(): number {
-    return this.isYielding ? YIELDING_SLICE_MS : SLICE_MS;
+  get isCostly(): boolean {
+    return this.debtMs > DEBT_MS;
   }
 
-  get turnMs(): number {
-    return this.short.usedMs + this.long.usedMs;
+  /** The lowest goes first. Debt puts a known client before newcomers, but counts half, so that running raises the rank. */
+  get rank(): number {
+    return this.recentMs + Math.min(this.debtMs, DEBT_MS) / 2;
   }
 
-  get isWaiting(): boolean {
-    return this.short.waiting.length + this.long.waiting.length > 0;
+  /**
+   * Long steps add to the debt. Short ones repay it, and so does the time between steps, at the rate of a principal that is
+   * not heavy. A long gap repays little, or clients could stop being costly just by waiting behind each other.
+   */
+  addToDebt(stepMs: number, nowMs: number): void {
+    const repaidMs = Math.min(((nowMs - this.seenMs) * HEAVY_MS) / RECENT_MS, SLICE_MS / 2);
+    const addedMs = stepMs > SLICE_MS ? Math.min(stepMs, DEBT_MS) : -stepMs;
+    this.debtMs = Math.max(0, Math.min(this.debtMs + addedMs - repaidMs, 2 * DEBT_MS));
   }
 
   recentMsAt(nowMs: number): number {
@@ -119,7 +116,7 @@ export class Scheduler {
     return new TimeSlice(this.#runQueue, group);
   }
 
-  /** Returns a handle for one kind of the node's own work. Clients never yield to it. */
+  /** Returns a handle for one kind of the node's own work. It has a slice in every turn, but clients never yield to it. */
   ownSlice(kind: string): TimeSlice {
     return this.sliceOf(OWN_PREFIX + kind);
   }
@@ -172,31 +169,31 @@ export class TimeSlice {
   }
 
   get canBegin(): boolean {
-    return this.#runQueue.hasTime(this.#group, this.#group.short);
+    return this.#runQueue.hasTime(this.#group, SHORT);
   }
 
   /** Calls `resume` once, in a later turn, at a moment when `canBegin` is true. It must not throw. */
   whenCanBegin(resume: () => void): void {
-    this.#runQueue.wait(this.#group, this.#group.short, resume);
+    this.#runQueue.wait(this.#group, SHORT, resume);
   }
 
   /** Runs `work` now and counts its time, even if `canBegin` is false. */
   begin<T>(work: () => T): T {
-    return this.#runQueue.measure(this, this.#group, this.#group.short, work);
+    return this.#runQueue.measure(this, this.#group, SHORT, work);
   }
 
   get isUsedUp(): boolean {
-    return !this.#runQueue.hasTime(this.#group, this.#group.long);
+    return !this.#runQueue.hasTime(this.#group, LONG);
   }
 
   /** Resolves in a later turn that has time left. Others may use that up before the caller runs. */
   nextTurn(): Promise<void> {
-    return new Promise((resolve) => this.#runQueue.wait(this.#group, this.#group.long, resolve));
+    return new Promise((resolve) => this.#runQueue.wait(this.#group, LONG, resolve));
   }
 
   /** Runs `work` now and counts its time, even if the slice is used up. */
   measure<T>(work: () => T): T {
-    return this.#runQueue.measure(this, this.#group, this.#group.long, work);
+    return this.#runQueue.measure(this, this.#group, LONG, work);
   }
 
   /** Runs `work` in the first turn that has time left. */
@@ -207,72 +204,78 @@ export class TimeSlice {
 
   /** Counts an estimate, for work that Node.js does outside of any call that we could measure. */
   spend(ms: number): void {
-    this.#runQueue.spend(this, this.#group, this.#group.long, ms);
+    this.#runQueue.spend(this, this.#group, LONG, ms);
   }
 }
 
 /** Counts the time of the current turn, and decides at its end who runs next. */
 class RunQueue {
   readonly #clock: TurnClock;
-  /** The groups that have used time in this turn, or have steps waiting. */
-  #active: Group[] = [];
-  #turnMs = 0;
+  readonly #dutyCycle: DutyCycle;
   /** The time of all steps so far. */
   #totalMs = 0;
+  /** The groups that have used time in this turn, or have steps waiting. */
+  readonly #active = new Set<Group>();
+  /** The time of this turn: that of costly clients by lane, and that of other clients with and without debt. */
+  readonly #costlyMs: [number, number] = [0, 0];
+  #debtorsMs = 0;
+  #debtFreeMs = 0;
+  /** The number of pauses that have not ended yet. */
+  #pauses = 0;
   #isEndScheduled = false;
   /** Of the clients that are present, the one that has used the least time. */
   #lightest: Group | undefined;
-  /** The two clients that were seen last. */
-  #last: Group | undefined;
-  #lastButOne: Group | undefined;
 
   constructor(clock: TurnClock) {
     this.#clock = clock;
+    this.#dutyCycle = new DutyCycle(clock);
   }
 
-  hasTime(group: Group, queue: Queue): boolean {
-    return queue.usedMs < group.sliceMs && !group.isPaused && this.#turnMs - group.turnMs < TURN_MS;
+  hasTime({ usedMs, isClient, isCostly, isYielding, debtMs }: Group, lane: Lane): boolean {
+    if (usedMs[lane] >= (isYielding ? YIELDING_SLICE_MS : SLICE_MS)) return false;
+    if (isCostly) return this.#pauses === 0 && this.#costlyMs[lane] < SLICE_MS;
+    const classMs = debtMs > 0 ? this.#debtorsMs : this.#debtFreeMs;
+    return !isClient || classMs - usedMs[SHORT] - usedMs[LONG] < 2 * SLICE_MS;
   }
 
-  wait(group: Group, queue: Queue, resume: () => void): void {
-    queue.waiting.push(resume);
-    this.#activate(group, this.#clock.monotonicMs());
-    if (!group.isPaused) this.#scheduleEnd();
+  wait(group: Group, lane: Lane, resume: () => void): void {
+    group.waiting[lane].push(resume);
+    this.#active.add(group);
+    if (!group.isCostly || this.#pauses === 0) this.#scheduleEnd();
   }
 
   /** A step within another one counts only once. */
-  measure<T>(slice: TimeSlice, group: Group, queue: Queue, work: () => T): T {
+  measure<T>(slice: TimeSlice, group: Group, lane: Lane, work: () => T): T {
     const beforeMs = this.#totalMs;
     const startMs = this.#clock.monotonicMs();
     try {
       return work();
     } finally {
       const endMs = this.#clock.monotonicMs();
-      const ms = Math.max(0, endMs - startMs - (this.#totalMs - beforeMs));
-      this.spend(slice, group, queue, ms, endMs);
+      this.spend(slice, group, lane, Math.max(0, endMs - startMs - (this.#totalMs - beforeMs)), endMs);
     }
   }
 
-  spend(slice: TimeSlice, group: Group, queue: Queue, ms: number, nowMs = this.#clock.monotonicMs()): void {
+  spend(slice: TimeSlice, group: Group, lane: Lane, ms: number, nowMs = this.#clock.monotonicMs()): void {
     slice.usedMs += ms;
     group.times.add(slice, ms);
     group.unreportedMs += ms;
-    queue.usedMs += ms;
-    this.#turnMs += ms;
+    group.usedMs[lane] += ms;
     this.#totalMs += ms;
-    this.#activate(group, nowMs);
-    if (this.#turnMs >= UNNOTICED_MS) this.#scheduleEnd();
-  }
-
-  #activate(group: Group, nowMs: number): void {
+    const wasCostly = group.isCostly;
+    if (group.debtMs > 0) this.#debtorsMs += wasCostly ? 0 : ms;
+    else if (group.isClient) this.#debtFreeMs += ms;
+    if (group.isClient && (ms > SLICE_MS || group.debtMs > 0)) group.addToDebt(ms, nowMs);
     group.seenMs = nowMs;
-    if (group !== this.#last && group.isClient) {
-      this.#lastButOne = this.#last;
-      this.#last = group;
-    }
-    if (group.isActive) return;
-    group.isActive = true;
-    this.#active.push(group);
+    this.#active.add(group);
+    if (group.isCostly) {
+      this.#costlyMs[lane] += ms;
+      // A client needs no protection from itself. And a step is not quiet time, because no request can be read during it.
+      const forClientsMs = wasCostly ? this.#dutyCycle.protectsUntilMs + ms : -Infinity;
+      // After a very long step, peers need their replies too.
+      this.#dutyCycle.protectsUntilMs = Math.max(forClientsMs, nowMs + ms - DEBT_MS);
+    } else if (group.isClient) this.#dutyCycle.protectsUntilMs = nowMs + QUIET_MS;
+    if (Math.max(this.#debtFreeMs, group.usedMs[lane]) >= UNNOTICED_MS) this.#scheduleEnd();
   }
 
   #scheduleEnd(): void {
@@ -283,64 +286,38 @@ class RunQueue {
 
   readonly #endTurn = (): void => {
     this.#isEndScheduled = false;
-    this.#turnMs = 0;
+    const overrunMs = Math.max(...this.#costlyMs) - SLICE_MS;
+    this.#debtorsMs = this.#debtFreeMs = this.#costlyMs[SHORT] = this.#costlyMs[LONG] = 0;
+    if (overrunMs > 0) {
+      this.#pauses++;
+      this.#dutyCycle.charge(overrunMs, () => --this.#pauses === 0 && this.#scheduleEnd());
+    }
     const nowMs = this.#clock.monotonicMs();
-    const groups = this.#active;
-    for (const group of groups) this.#addToRecent(group, nowMs);
-    for (const group of groups) this.#renew(group, nowMs);
-    this.#active = groups.filter(({ isActive }) => isActive).sort((a, b) => a.recentMs - b.recentMs);
-    if (this.#active.length > 0) void this.#resume([...this.#active]);
+    const waiting: Group[] = [];
+    for (const group of this.#active) {
+      group.recentMs = group.recentMsAt(nowMs) + group.usedMs[SHORT] + group.usedMs[LONG];
+      group.updatedMs = nowMs;
+      group.usedMs[SHORT] = group.usedMs[LONG] = 0;
+      const lightest = this.#lightest;
+      const lightestMs =
+        lightest && nowMs - lightest.seenMs < RECENT_MS ? lightest.recentMsAt(nowMs) : Infinity;
+      if (group.isClient && group.recentMs < lightestMs && nowMs - group.seenMs < RECENT_MS)
+        this.#lightest = group;
+      group.isYielding = group.recentMs > Math.max(HEAVY_MS, 2 * lightestMs);
+      if (group.waiting[SHORT].length + group.waiting[LONG].length > 0) waiting.push(group);
+      else this.#active.delete(group);
+    }
+    if (waiting.length > 0) void this.#resume(waiting.sort((a, b) => a.rank - b.rank));
   };
-
-  #addToRecent(group: Group, nowMs: number): void {
-    group.recentMs = group.recentMsAt(nowMs) + group.turnMs;
-    group.updatedMs = nowMs;
-    if (group.isWaiting && !group.isPaused) this.#activate(group, nowMs);
-    if (!group.isClient || nowMs - group.seenMs >= RECENT_MS) return;
-    if (group.recentMs < this.#lightestMs(nowMs)) this.#lightest = group;
-  }
-
-  #lightestMs(nowMs: number): number {
-    const lightest = this.#lightest;
-    return lightest === undefined || nowMs - lightest.seenMs >= RECENT_MS
-      ? Infinity
-      : lightest.recentMsAt(nowMs);
-  }
-
-  #renew(group: Group, nowMs: number): void {
-    const { short, long } = group;
-    group.isYielding = group.recentMs > Math.max(HEAVY_MS, 2 * this.#lightestMs(nowMs));
-    const overrunMs = Math.max(0, short.usedMs - SLICE_MS) + Math.max(0, long.usedMs - SLICE_MS);
-    short.usedMs = long.usedMs = 0;
-    group.isActive = group.isWaiting;
-    if (overrunMs === 0 || group.isPaused) return;
-    const longestMs = group.isYielding ? PAUSE_FACTOR * overrunMs : 0;
-    const shortestMs = Math.max(overrunMs - OVERRUN_MS_MAX, Math.min(longestMs, READ_MS));
-    this.#pause(group, nowMs + Math.min(shortestMs, PAUSE_MS_MAX), nowMs + Math.min(longestMs, PAUSE_MS_MAX));
-  }
-
-  /** Pauses the group until `earliestMs`, and then until `latestMs` as long as other clients are seen. */
-  #pause(group: Group, earliestMs: number, latestMs: number): void {
-    const other = group === this.#last ? this.#lastButOne : this.#last;
-    const untilMs = Math.max(earliestMs, Math.min(latestMs, (other?.seenMs ?? -Infinity) + QUIET_MS));
-    const pauseMs = untilMs - this.#clock.monotonicMs();
-    group.isPaused = pauseMs >= 1;
-    if (!group.isPaused) return;
-    this.#clock.after(pauseMs, () => {
-      this.#pause(group, earliestMs, latestMs);
-      if (!group.isPaused) this.#scheduleEnd();
-    });
-  }
 
   /** Wakes one step at a time, so that a long queue costs nothing in the turns that it waits through. */
   async #resume(groups: readonly Group[]): Promise<void> {
     for (const group of groups)
-      for (const queue of [group.short, group.long]) {
-        for (let left = queue.waiting.length; left > 0 && this.hasTime(group, queue); left--) {
-          queue.waiting.shift()!();
+      for (const lane of [SHORT, LONG])
+        for (let left = group.waiting[lane].length; left > 0 && this.hasTime(group, lane); left--) {
+          group.waiting[lane].shift()!();
           // Let a step that awaited `nextTurn` run.
           await Promise.resolve();
         }
-      }
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Runs all replicas of one node and provides access to every partition of the cluster. It dispatches messages, ticks
- * and new configurations to the components that handle them: open-replicas.ts for replicas, turn-scheduler.ts for
+ * and new configurations to the components that handle them: open-replicas.ts for replicas, group-commit.ts for
  * turns, and client-requests.ts and forwarding.ts for requests.
  */
 import { PartitionMap } from "../core/partition-map.js";
@@ -42,7 +42,7 @@ import { resign } from "./partition/resignation.js";
 import { Scrub, type ScrubReport } from "./scrub/scrub.js";
 import { StandIns, type RingView } from "./catch-up/stand-ins.js";
 import { Ticker } from "../core/async/ticker.js";
-import { TurnScheduler } from "./context/turn-scheduler.js";
+import { PartitionGroupCommit } from "./context/group-commit.js";
 import { FailedAssertion } from "./consensus/assertion.js";
 import { renumbered, renumbering } from "./wire-numbers.js";
 
@@ -93,7 +93,7 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
   readonly #scrub: Scrub;
   readonly #quorumReads: QuorumReads;
   readonly #standIns: StandIns | undefined;
-  readonly #turnScheduler: TurnScheduler;
+  readonly #groupCommit: PartitionGroupCommit;
   readonly #notices: CommitNotices;
   readonly #ticker: Ticker;
   readonly #forwarding: Forwarding;
@@ -117,7 +117,7 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
     const fail = (error: unknown): void => this.#fail(error);
     const configurationOf = (partition: PartitionId): Configuration => this.configurationOf(partition);
     const replicaOf = (partition: PartitionId): PartitionReplica | undefined => this.replicaOf(partition);
-    this.#turnScheduler = new TurnScheduler({ store, clock, settings, fail });
+    this.#groupCommit = new PartitionGroupCommit({ store, clock, settings, fail });
     this.#ticker = new Ticker({ clock, tickMs: settings.tickMs, tick: (nowMs) => this.#tick(nowMs) });
     const boot = bootIdOf(options.startId);
     let lastTransferId = firstIdOf(boot);
@@ -162,7 +162,7 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
       onCorruption: (found) => options.onCorruption?.(found),
       wake: (replica) => {
         this.#ticker.speedUp();
-        this.#turnScheduler.wake(replica);
+        this.#groupCommit.wake(replica);
       },
       fail,
     };
@@ -243,7 +243,7 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
   async stop(): Promise<void> {
     this.#stopped = true;
     this.#ticker.stop();
-    this.#turnScheduler.stop();
+    this.#groupCommit.stop();
     this.#notices.flush();
     this.#clientRequests.stop();
     this.#context.barriers.stop();
@@ -529,7 +529,7 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
   #fail(error: unknown): void {
     if (this.#failed || this.#stopped) return;
     this.#failed = true;
-    this.#turnScheduler.halt();
+    this.#groupCommit.halt();
     this.#forwarding.halt();
     this.#options.onFailure(error);
   }

@@ -7,7 +7,8 @@
  */
 import { BoundedMap } from "../../core/bounded-map.js";
 import type { Clock } from "../../core/clock.js";
-import { FairQueue, type Slot, type Waiter, type QueueStats, type RestAfter } from "./fair-queue.js";
+import { DutyCycle } from "../../core/duty-cycle.js";
+import { FairQueue, type Slot, type Waiter, type QueueStats, type Rest } from "./fair-queue.js";
 import type { Overloaded } from "./refusals.js";
 
 /** A request costs 1 per item, plus the bytes that it sends or reads divided by this. A full page costs about 256. */
@@ -24,14 +25,7 @@ const ITEM_MS_MAX = 50;
 const ESTIMATES_MAX = 4_096;
 /** Principals without requests in flight are forgotten once there are this many. */
 const PRINCIPALS_KEPT = 10_000;
-/**
- * Most of a large request's work is outside of its steps: in the store's threads, the garbage collector and other nodes. So
- * if the machine is short of CPU and the node also serves small requests, a principal with a backlog of large ones pauses
- * after each one. The pause is up to this many times the request's duration, and no longer than `REST_MS_MAX`.
- */
-const REST_FACTOR = 4;
-const REST_MS_MAX = 4_000;
-/** The pause reaches its full length once waiting for a core makes work take this many times longer. */
+/** Large requests count in full toward their duty cycle once waiting for a core makes work take this many times longer. */
 const CONTENTION_FULL = 1.2;
 /** The node counts as serving small requests for this long after one. */
 const SMALL_MS = 1_000;
@@ -56,7 +50,7 @@ export interface AdmissionRequest extends UnparsedRequest, Pick<Waiter, "table">
   readonly isRead: boolean;
   /**
    * Whether it changes a table's definition. Such a request mostly waits for the system group and for jobs (F7). If its time
-   * made it large, a busy machine would run two at once, and pause after each for four times that wait.
+   * made it large, only two would run at once.
    */
   readonly isDefinition?: boolean;
   /** The size of a batch or transaction, and 1 for other requests. */
@@ -87,11 +81,11 @@ export class Admission {
   readonly stats: QueueStats = { waiting: 0, waited: 0, waitedMs: 0, throttled: 0, abandoned: 0 };
   readonly #options: AdmissionOptions;
   readonly #principals = new Map<string, Principal>();
-  /** When the last request that is not large arrived. */
-  #lastSmallMs = -Infinity;
+  readonly #dutyCycle: DutyCycle;
 
   constructor(options: AdmissionOptions) {
     this.#options = options;
+    this.#dutyCycle = new DutyCycle(options.clock);
   }
 
   ticketFor(request: AdmissionRequest): Ticket {
@@ -105,14 +99,10 @@ export class Admission {
         operation,
         (estimate = { bytes: request.resultBytesMax() / itemCount, isMeasured: false, ms: 0 }),
       );
-    const isLarge = looksLarge(request, estimate);
-    if (!isLarge) this.#lastSmallMs = request.arrivedMs;
-    return new Ticket(
-      isLarge ? large : request.isRead ? reads : writes,
-      request,
-      estimate,
-      request.requestBytes,
-    );
+    const isLarge = looksLarge(request, estimate.bytes, estimate.ms);
+    if (!isLarge) this.#dutyCycle.protectsUntilMs = request.arrivedMs + SMALL_MS;
+    const small = request.isRead ? reads : writes;
+    return new Ticket(isLarge ? large : small, request, estimate, request.requestBytes);
   }
 
   /**
@@ -121,19 +111,14 @@ export class Admission {
    */
   ticketForUnparsed(request: UnparsedRequest): Ticket {
     const { unparsed } = this.#principal(request.slice.principal);
-    return new Ticket(
-      unparsed,
-      { ...request, table: "", itemCount: 1 },
-      { bytes: 0, isMeasured: false, ms: 0 },
-      0,
-    );
+    const estimate = { bytes: 0, isMeasured: false, ms: 0 };
+    return new Ticket(unparsed, { ...request, table: "", itemCount: 1 }, estimate, 0);
   }
 
-  readonly #restAfter: RestAfter = (durationMs) => {
-    const { clock, contention = (): number => 1 } = this.#options;
-    if (clock.monotonicMs() - this.#lastSmallMs >= SMALL_MS) return 0;
-    const part = Math.min(1, (contention() - 1) / (CONTENTION_FULL - 1));
-    return Math.min(durationMs * REST_FACTOR * part, REST_MS_MAX);
+  /** Most work on many bytes is outside of steps, in the store's threads and the garbage collector. It needs spare cores. */
+  readonly #rest: Rest = (durationMs, resume) => {
+    const shortage = ((this.#options.contention?.() ?? 1) - 1) / (CONTENTION_FULL - 1);
+    this.#dutyCycle.charge(durationMs * Math.min(1, shortage), resume);
   };
 
   #principal(name: string): Principal {
@@ -144,16 +129,10 @@ export class Admission {
           if (reads.isIdle && writes.isIdle && large.isIdle && unparsed.isIdle)
             this.#principals.delete(other);
       const { clock, costMax } = this.#options;
-      const queue = (restAfter?: RestAfter): FairQueue =>
-        new FairQueue(clock, costMax, this.stats, restAfter);
+      const queue = (rest?: Rest): FairQueue => new FairQueue(clock, costMax, this.stats, rest);
       const estimates = new BoundedMap<string, Map<string, Estimate>>(ESTIMATES_MAX);
-      principal = {
-        reads: queue(),
-        writes: queue(),
-        large: queue(this.#restAfter),
-        unparsed: queue(this.#restAfter),
-        estimates,
-      };
+      const [large, unparsed] = [queue(this.#rest), queue(this.#rest)];
+      principal = { reads: queue(), writes: queue(), large, unparsed, estimates };
       this.#principals.set(name, principal);
     }
     return principal;
@@ -162,13 +141,13 @@ export class Admission {
 
 type Sized = UnparsedRequest & Pick<AdmissionRequest, "table" | "itemCount" | "isDefinition">;
 
-function costOf({ itemCount, requestBytes }: Sized, { bytes, ms }: Estimate): number {
+function costOf({ itemCount, requestBytes }: Sized, { bytes, ms }: Pick<Estimate, "bytes" | "ms">): number {
   const ofBytes = (requestBytes + itemCount * bytes) / BYTES_PER_COST;
   return itemCount + Math.floor(Math.max(ofBytes, (itemCount * ms) / MS_PER_COST));
 }
 
-function looksLarge(request: Sized, estimate: Estimate): boolean {
-  return costOf(request, estimate) - request.itemCount >= LARGE_COST;
+function looksLarge(request: Sized, bytes: number, ms: number): boolean {
+  return costOf(request, { bytes, ms }) - request.itemCount >= LARGE_COST;
 }
 
 /** Where a request has had to wait. A later request that looks the same can wait there without being parsed. */
@@ -238,7 +217,7 @@ export class Ticket {
       estimate.isMeasured = true;
       this.#queue.succeeded(this.#slot!);
     }
-    // The first Scan of a table counts as large until its result is known, which is small for a new table.
-    this.#queue.release(this.#slot!, looksLarge(this.#request, estimate));
+    // Only bytes count here, because the scheduler limits the time in steps. The first Scan of a table may turn out small.
+    this.#queue.release(this.#slot!, looksLarge(this.#request, estimate.bytes, 0));
   }
 }

@@ -50,8 +50,8 @@ export interface Slot {
   readonly startedMs: number;
 }
 
-/** Returns how long a request that took `durationMs` keeps its slot after its end, while others wait for it. */
-export type RestAfter = (durationMs: number) => number;
+/** Calls `resume` when a request that took `durationMs` may give its slot to those that wait for it. */
+export type Rest = (durationMs: number, resume: () => void) => void;
 
 /** Totals over all queues of a node. */
 export interface QueueStats {
@@ -84,7 +84,7 @@ export class FairQueue {
   readonly #clock: Clock;
   readonly #costMax: number;
   readonly #stats: QueueStats;
-  readonly #restAfter: RestAfter | undefined;
+  readonly #rest: Rest | undefined;
   /** By table. The first has the next turn. Invariant: no queue is empty. */
   readonly #queues = new Map<string, Queue>();
   readonly #refusals = new Refusals();
@@ -103,11 +103,11 @@ export class FairQueue {
   #progressMs = 0;
   #lastCost = 0;
 
-  constructor(clock: Clock, costMax: number, stats: QueueStats, restAfter?: RestAfter) {
+  constructor(clock: Clock, costMax: number, stats: QueueStats, rest?: Rest) {
     this.#clock = clock;
     this.#costMax = costMax;
     this.#stats = stats;
-    this.#restAfter = restAfter;
+    this.#rest = rest;
   }
 
   get isIdle(): boolean {
@@ -141,18 +141,10 @@ export class FairQueue {
    * their responses could fill one turn. Without `needsRest`, the queue does not pause after the request.
    */
   release(slot: Slot, needsRest: boolean): void {
-    if (
-      !needsRest ||
-      this.#restAfter === undefined ||
-      this.#waiting === 0 ||
-      slot.generation !== this.#generation
-    )
-      return this.#free(slot);
-    const nowMs = this.#clock.monotonicMs();
-    const restMs = this.#restAfter(nowMs - slot.startedMs);
-    if (restMs < 1) return this.#free(slot);
-    this.#progressMs = nowMs + restMs;
-    this.#clock.after(restMs, () => this.#free(slot));
+    if (!needsRest || this.#rest === undefined || this.#waiting === 0) return this.#free(slot);
+    // A pause is not a stall. Freeing the slot ends this.
+    if (slot.generation === this.#generation) this.#progressMs = Infinity;
+    this.#rest(this.#clock.monotonicMs() - slot.startedMs, () => this.#free(slot));
   }
 
   #free(slot: Slot): void {

@@ -92,11 +92,15 @@ export function readBody(
       bytesSeen += chunk.length;
       if (++piecesSeen > PIECES_FREE + bytesSeen / BYTES_PER_PIECE) return void request.destroy();
       if (bytesSeen > UNPAUSED_BYTES) {
-        slice.spend(chunk.length / BYTES_PER_MS);
+        const spend = (): void => slice.spend(chunk.length / BYTES_PER_MS);
         if (slice.isUsedUp && !request.isPaused()) {
           request.pause();
-          void slice.run(() => request.resume());
-        }
+          // Counting the chunk only then limits how many uploads resume in one turn.
+          void slice.run(() => {
+            spend();
+            request.resume();
+          });
+        } else spend();
       }
       if (refusal) {
         if (bytesSeen > bytesMax * DISCARDED_FACTOR) request.destroy();

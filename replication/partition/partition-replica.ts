@@ -422,7 +422,7 @@ export class PartitionReplica {
     await Promise.all([this.twin.stop(), this.catchUp.close(), this.scrub.close(), this.log.close()]);
   }
 
-  /** Cancels any scrub or split copy in progress. Call only at shutdown, after the turn scheduler has stopped. */
+  /** Cancels any scrub or split copy in progress. Call only at shutdown, after the group commit has stopped. */
   async stop(): Promise<void> {
     this.#applied.dropHeldBack();
     await Promise.all([this.twin.stop(), this.scrub.close()]);

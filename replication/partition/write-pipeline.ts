@@ -200,9 +200,9 @@ export class WritePipeline {
 
   /**
    * Evaluates the writes that are ready, as far as their principals have time. Writes to one item keep their order
-   * (S23). Call at the end of a turn, before taking the replica's output.
+   * (S23). Call at the end of a turn, before taking the replica's output. `only` limits it to one principal's writes.
    */
-  evaluate(): void {
+  evaluate(only?: string): void {
     if (this.#ready && this.#waiting.length > 0)
       for (const write of this.#waiting.splice(0)) this.#admit(write);
     const queue = this.#admitted;
@@ -213,7 +213,7 @@ export class WritePipeline {
     let kept = 0;
     // Settling a write may add another one, which this loop then reaches.
     for (const admitted of queue) {
-      if (this.#mayEvaluate(admitted, passed, nowMs)) {
+      if (this.#mayEvaluate(admitted, passed, nowMs, only)) {
         const { slice } = admitted.write.request;
         const beforeMs = slice.usedMs;
         const isEvaluated = slice.begin(() => this.#evaluateOne(admitted, nowMs, wallMs));
@@ -226,13 +226,13 @@ export class WritePipeline {
     queue.length = kept;
   }
 
-  #mayEvaluate(admitted: Admitted, passed: Passed | undefined, nowMs: number): boolean {
+  #mayEvaluate(admitted: Admitted, passed: Passed | undefined, nowMs: number, only?: string): boolean {
     if (admitted.loading) return false;
     const { slice, deadlineMs } = admitted.write.request;
     // It is only settled, which must not wait.
     if (deadlineMs <= nowMs) return true;
     if (passed?.holdsUp(admitted) === true) return false;
-    if (slice.canBegin) return true;
+    if (slice.canBegin && (only === undefined || only === slice.principal)) return true;
     this.#evaluateLater(slice);
     return false;
   }
@@ -245,7 +245,7 @@ export class WritePipeline {
       this.#awaited.delete(slice.principal);
       if (this.#admitted.length === 0) return;
       try {
-        this.evaluate();
+        this.evaluate(slice.principal);
         this.#options.wake();
       } catch (error) {
         this.#options.stopNode(error);

@@ -1,7 +1,7 @@
 /** The scheduler in virtual time (S23). A turn of the real event loop is a turn. */
 import { setImmediate } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { Scheduler, SLICE_MS, TURN_MS, YIELDING_SLICE_MS, type TimeSlice } from "../../core/scheduler.js";
+import { Scheduler, SLICE_MS, YIELDING_SLICE_MS, type TimeSlice } from "../../core/scheduler.js";
 import { ManualClock } from "../support/manual-clock.js";
 
 class Node {
@@ -77,8 +77,10 @@ it("long steps get a quarter of the time while a light principal uses the node, 
 it("a long step at the very end of a turn pauses too, although no request could be read during it", async () => {
   const { clock, scheduler } = new Node();
   const [heavy, light] = [scheduler.sliceOf("heavy"), scheduler.sliceOf("light")];
+  heavy.spend(40);
+  await setImmediate();
   light.spend(0.01);
-  heavy.begin(() => (clock.nowMs += 52));
+  heavy.begin(() => (clock.nowMs += 50));
   await setImmediate();
   for (let ms = 0; ms < 100; ms++, clock.advance(1)) light.spend(0.01);
   expect(heavy.canBegin).toBe(false);
@@ -90,7 +92,7 @@ it("a principal that sends a request now and then takes little from one with lon
   let dueMs = 0;
   await node.run(10_000, () => {
     if (node.clock.nowMs < dueMs) return;
-    dueMs = node.clock.nowMs + 500;
+    dueMs = node.clock.nowMs + 2_000;
     node.scheduler.sliceOf("rare").spend(0.01);
   });
   expect(heavy.usedMs).toBeGreaterThan(8_500);
@@ -100,7 +102,7 @@ it("very long steps leave gaps even if no other principal uses the node", async 
   const node = new Node();
   const slice = node.work("heavy", 500);
   await node.run(10_000, undefined, 10);
-  expect(slice.usedMs).toBeLessThan(6_000);
+  expect(slice.usedMs).toBeLessThanOrEqual(6_000);
 });
 
 it("a heavy principal's slice is shorter only while a light one is present", async () => {
@@ -118,25 +120,96 @@ it("a heavy principal's slice is shorter only while a light one is present", asy
 it("a light principal does not pause after one slow step, such as one with a garbage collection", async () => {
   const node = new Node();
   const [first, second] = [node.scheduler.sliceOf("a"), node.scheduler.sliceOf("b")];
+  await node.runShared(1_000, second);
   first.spend(0.01);
-  second.spend(30);
+  second.spend(500);
   await setImmediate();
   expect(second.canBegin).toBe(true);
+});
+
+it.each([1, 4, 12, 50])(
+  "%i principals with long steps get a quarter of the time together, in equal parts",
+  async (count) => {
+    const node = new Node();
+    const slices = Array.from({ length: count }, (_, i) => node.work(`heavy${i}`, 40));
+    const usedMs = (): number[] => slices.map((slice) => slice.usedMs);
+    const light = node.scheduler.sliceOf("light");
+    const startMs = node.clock.nowMs + 10_000;
+    let [before, refused] = [usedMs(), 0];
+    const eachTurn = (): void => {
+      if (node.clock.nowMs < startMs) before = usedMs();
+      else if (!light.canBegin) refused++;
+      light.spend(0.01);
+    };
+    await node.run(30_000, eachTurn, 5);
+    const parts = usedMs().map((ms, i) => ms - before[i]!);
+    expect(parts.reduce((sum, ms) => sum + ms) / 20_000).toBeCloseTo(0.25, 1);
+    expect(Math.max(...parts) - Math.min(...parts)).toBeLessThanOrEqual(40);
+    expect(refused).toBe(0);
+  },
+);
+
+it("newcomers with long steps run one in a turn, and a client that is known to be light passes them", async () => {
+  const node = new Node();
+  const light = node.scheduler.sliceOf("light");
+  for (let i = 0; i < 100; i++, node.clock.advance(20)) light.spend(0.1);
+  await setImmediate();
+  for (let i = 0; i < 50; i++) node.work(`new${i}`, 40, 1);
+  node.work("light", 0.1, 1);
+  await setImmediate();
+  expect(node.steps).toEqual(["new0", "light", "new1"]);
+});
+
+it("a client stays costly however long it waits between its long steps, until it has sent short ones for a while", async () => {
+  const node = new Node();
+  const [heavy, light] = [node.scheduler.sliceOf("heavy"), node.scheduler.sliceOf("light")];
+  const pauses = async (): Promise<boolean> => {
+    light.spend(0.01);
+    heavy.spend(20);
+    await setImmediate();
+    return !heavy.canBegin;
+  };
+  for (let i = 0; i < 4; i++, node.clock.advance(60_000)) await pauses();
+  expect(await pauses()).toBe(true);
+  await node.runShared(3_000, heavy);
+  expect(await pauses()).toBe(false);
+});
+
+it("a client with many short steps does not share the pause of those with long ones", async () => {
+  const node = new Node();
+  node.work("costly", 40);
+  const busy = node.work("busy", 0.1);
+  await node.runShared(2_000);
+  expect(busy.usedMs).toBeGreaterThan(500);
+});
+
+it("the node's own work, such as the recovery of transactions, has a slice in every turn", async () => {
+  const node = new Node();
+  for (let i = 0; i < 50; i++) node.work(`heavy${i}`, i % 2 === 0 ? 40 : SLICE_MS);
+  const { own } = node.scheduler;
+  const hadTime = new Set<boolean>();
+  await node.run(5_000, () => {
+    node.scheduler.sliceOf("light").spend(0.01);
+    hadTime.add(own.canBegin);
+    own.begin(() => (node.clock.nowMs += 20));
+  });
+  expect([...hadTime]).toEqual([true]);
 });
 
 it("many busy principals do not make a turn long, and a light one goes before them", async () => {
   const node = new Node();
   for (let i = 0; i < 100; i++) node.work(`heavy${i}`, SLICE_MS);
+  for (let i = 0; i < 100; i++, node.clock.nowMs += 20) node.scheduler.sliceOf("light").spend(0);
   const turns: string[][] = [];
-  await node.run(2_000, () => {
-    if (turns.push(node.steps.splice(0)) === 50) node.work("light", 0.1, 1);
+  await node.run(3_000, () => {
+    if (turns.push(node.steps.splice(0)) === 60) node.work("light", 0.1, 1);
   });
-  expect(Math.max(...turns.map(({ length }) => length)) * SLICE_MS).toBeLessThan(TURN_MS + 2 * SLICE_MS);
-  expect([turns[50]![0], new Set(turns.flat()).size]).toEqual(["light", 101]);
+  expect(Math.max(...turns.map(({ length }) => length)) * SLICE_MS).toBeLessThanOrEqual(4 * SLICE_MS);
+  expect([turns[60]![0], new Set(turns.flat()).size]).toEqual(["light", 101]);
 });
 
 it("a principal's requests can begin while its long work has used up the slice", () => {
-  const slice = new Node().work("a", 100, 1);
+  const slice = new Node().work("a", 10, 1);
   expect([slice.isUsedUp, slice.canBegin]).toEqual([true, true]);
 });
 

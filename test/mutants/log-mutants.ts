@@ -6,7 +6,7 @@ const PROMISE = "replication/consensus/ballot-promise.ts";
 const CAMPAIGN = "replication/consensus/campaign.ts";
 const PROPOSER = "replication/consensus/proposer.ts";
 const PARTITION = "replication/partition/partition-replica.ts";
-const TURNS = "replication/context/turn-scheduler.ts";
+const TURNS = "replication/context/group-commit.ts";
 const RESTORE = "replication/log/restore.ts";
 const SYNC = `const sync = turn.promise ? "always" : turn.durable ? "group" : "none";`;
 

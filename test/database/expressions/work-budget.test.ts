@@ -1,6 +1,6 @@
 /** Tests the limit on the work that expressions may do on stored items. */
 import { expect, it, onTestFinished, vi } from "vitest";
-import { TURN_MS } from "../../../core/scheduler.js";
+import { SLICE_MS } from "../../../core/scheduler.js";
 import { SingleNode } from "../../support/single-node.js";
 import { tableRequest } from "../../support/tables.js";
 
@@ -158,7 +158,7 @@ it.each<[string, object, number]>([
     const { parse } = JSON;
     const spy = vi.spyOn(JSON, "parse").mockImplementation((text: string) => {
       if (text.includes("slow")) {
-        node.clock.nowMs += TURN_MS;
+        node.clock.nowMs += SLICE_MS;
         if (inTurn++ === 0) setImmediate(() => (inTurn = 0));
         most = Math.max(most, inTurn);
       }

@@ -273,7 +273,7 @@ describe("admission control while one principal floods the node", () => {
   it.each([
     ["a machine with spare cores", 1, true, 10],
     ["a busy machine without small requests", 2, false, 10],
-    ["a busy machine with small requests", 2, true, 2],
+    ["a busy machine with small requests", 2, true, 3],
   ])(
     "pauses between its large requests only if that helps small ones (%s)",
     async (_, contention, hasSmall, count) => {
@@ -286,6 +286,18 @@ describe("admission control while one principal floods the node", () => {
       expect(served(scans)).toHaveLength(count);
     },
   );
+
+  it("holds the large requests of all principals together to a quarter of a busy machine's time", async () => {
+    const server = new Server();
+    server.contention = 2;
+    const scan = { ...SCAN, resultBytes: MEGABYTE, workMs: 20 };
+    const scans = Array.from({ length: 12 }, (_, i) =>
+      server.sendMany(50, { ...scan, owner: `user${i}` }),
+    ).flat();
+    await server.run(4_000, (ms) => void (ms % 50 === 0 && server.send({ owner: "quiet", workMs: 0 })));
+    expect(served(scans).length).toBeGreaterThan(20);
+    expect(served(scans).length).toBeLessThanOrEqual(4_000 / 20 / 4 + 12);
+  });
 
   it("does not pause after the first Scan of a table that turns out to be small", async () => {
     const server = new Server();

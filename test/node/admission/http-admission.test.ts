@@ -215,6 +215,7 @@ it("a large body is not read while uploads have no time", async () => {
   const scheduler = new Scheduler(clock);
   const endpoint = await new Endpoint({ scheduler, limits: { requestBytesMax: 2_000_000 } }).start();
   onTestFinished(() => endpoint.stop());
+  const turnEnds = vi.spyOn(clock, "atTurnEnd").mockImplementation(() => undefined);
   scheduler.ownSlice("uploads").spend(1_000);
   const [large, small] = await Promise.all([1, 2].map(() => RawClient.connect(endpoint.port)));
   large!.write(getItem(world, world.alice, LARGE));
@@ -222,6 +223,8 @@ it("a large body is not read while uploads have no time", async () => {
   small!.write(getItem(world, world.alice, "{}"));
   expect((await small!.respond()).status).toBe(200);
   expect(endpoint.memory.requests.bytes).toBeLessThan(256 * 1024);
-  clock.advance(1_000);
+  const [endTurn] = turnEnds.mock.lastCall!;
+  turnEnds.mockRestore();
+  endTurn();
   await expect.poll(() => endpoint.database.calls.length, LONG_WAIT).toBe(2);
 });

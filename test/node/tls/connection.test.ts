@@ -137,6 +137,7 @@ it("the gRPC client rejects a server certificate that does not match the expecte
 
 it.each(["they have time", "they have waited too long"])("handshakes wait until %s", async (until) => {
   const [schedulerClock, clock] = [new ManualClock(), new ManualClock()];
+  const turnEnds = vi.spyOn(schedulerClock, "atTurnEnd").mockImplementation(() => undefined);
   const slice = new Scheduler(schedulerClock).ownSlice("handshakes");
   const nextTurn = vi.spyOn(slice, "nextTurn");
   const signer = await serve(tlsOf(new ClusterSecrets([OLD]), { clock }), slice);
@@ -146,7 +147,8 @@ it.each(["they have time", "they have waited too long"])("handshakes wait until 
   );
   await expect.poll(() => nextTurn.mock.calls.length, { timeout: 10_000 }).toBe(1);
   expect(slice.usedMs).toBe(1_000);
-  (until === "they have time" ? schedulerClock : clock).advance(2_000);
+  if (until === "they have time") turnEnds.mock.lastCall![0]();
+  else clock.advance(2_000);
   await response;
   expect(slice.usedMs).toBe(1_001);
 });

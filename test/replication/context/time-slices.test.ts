@@ -1,9 +1,8 @@
-/** Slow writes are spread over turns of the event loop, within a partition and across partitions. */
+/** Slow writes are spread over turns of the event loop, and hold up neither other principals nor other partitions. */
 import { setImmediate } from "node:timers/promises";
 import { expect, test, vi } from "vitest";
-import { SLICE_MS, TURN_MS } from "../../../core/scheduler.js";
-import { TurnScheduler } from "../../../replication/context/turn-scheduler.js";
-import type { Wakeable } from "../../../replication/context/turn.js";
+import { SLICE_MS } from "../../../core/scheduler.js";
+import { PartitionGroupCommit } from "../../../replication/context/group-commit.js";
 import { DEFAULT_REPLICATION_SETTINGS } from "../../../replication/settings.js";
 import type { CachedStore } from "../../../storage/cache/cached-store.js";
 import { ManualClock } from "../../support/manual-clock.js";
@@ -63,6 +62,25 @@ test("a write passes the writes of a principal without time, unless one of them 
   expect(writes.map(results)).toEqual([done(null), done(null), done(1), done(null)]);
 });
 
+test("a principal's turn evaluates only its own writes", async () => {
+  const leader = new Leader();
+  await leader.open();
+  leader.isCached = true;
+  const [heavy, light, other] = ["heavy", "light", "other"].map((name) => leader.scheduler.sliceOf(name));
+  heavy!.spend(SLICE_MS + 1);
+  other!.spend(2 * SLICE_MS);
+  leader.add("x", { slice: heavy! });
+  leader.add("y", { slice: light! });
+  const before = leader.consensus.lastIndex;
+  leader.pipeline.evaluate();
+  const proposed = await new Promise((resolve) =>
+    light!.whenCanBegin(() => resolve(leader.consensus.lastIndex - before)),
+  );
+  expect(proposed).toBe(1);
+  await setImmediate();
+  expect(leader.consensus.lastIndex - before).toBe(2);
+});
+
 test("a write that waits for its principal's time is settled at its deadline", async () => {
   const { leader, heavy } = await sharedLeader();
   const write = leader.add("x", { ...heavy, deadlineMs: leader.nowMs + 5 });
@@ -80,28 +98,14 @@ test("a principal that has filled a partition's queue does not lock others out, 
   expect(accepted((i) => ({ slice: leader.scheduler.sliceOf(`user${i}`) }))).toBe(20);
 });
 
-test("partitions that get no CPU time in one event loop iteration go first in the next", () => {
+test("a costly evaluation defers no other partition's replication", () => {
   const clock = new ManualClock();
-  const turns: (() => void)[] = [];
-  clock.atTurnEnd = (callback) => void turns.push(callback);
-  const fail = vi.fn();
-  const store = {} as CachedStore;
-  const scheduler = new TurnScheduler({ store, clock, settings: DEFAULT_REPLICATION_SETTINGS, fail });
-  const flushed: string[] = [];
-  for (const name of ["a", "b", "c"]) {
-    const partition: Wakeable = {
-      flush: () => {
-        flushed.push(name);
-        clock.nowMs += TURN_MS / 2;
-        if (name === "a") scheduler.wake(partition);
-      },
-    };
-    scheduler.wake(partition);
-  }
-  const nextTurn = (): string[] => {
-    turns.shift()!();
-    return flushed.splice(0);
-  };
-  expect([nextTurn(), nextTurn(), nextTurn()]).toEqual([["a", "b"], ["c", "a"], ["a"]]);
-  expect(fail).not.toHaveBeenCalled();
+  const turnEnds = vi.spyOn(clock, "atTurnEnd").mockImplementation(() => undefined);
+  const settings = DEFAULT_REPLICATION_SETTINGS;
+  const commit = new PartitionGroupCommit({ store: {} as CachedStore, clock, settings, fail: vi.fn() });
+  const follower = { flush: vi.fn() };
+  commit.wake({ flush: () => void (clock.nowMs += 100) });
+  commit.wake(follower);
+  turnEnds.mock.lastCall![0]();
+  expect(follower.flush).toHaveBeenCalledOnce();
 });

@@ -9,7 +9,7 @@ import { ANONYMOUS, Scheduler } from "../../../core/scheduler.js";
 /** Those that simulated clients may use. Requests without one are the node's own. */
 export const PRINCIPALS = [ANONYMOUS, "other"] as const;
 const EVERY_MS = 100;
-/** A principal then pauses for up to 30 ms, or three times as long as this if another one has used far less. */
+/** Costly clients then pause for up to 30 ms, or three times as long as this while another client sends requests. */
 const STEP_MS_MAX = 80;
 
 /** Returns a simulated node's scheduler. With `random`, it is regularly charged for a long step. */

@@ -3,12 +3,13 @@
  * then written as one batch with one sync. Messages and replies that depend on the batch are sent only after that
  * (R14).
  */
-import { TURN_MS } from "../../core/scheduler.js";
 import type { NodeContext } from "./node-context.js";
 import { Turn, type Wakeable } from "./turn.js";
 
-export class TurnScheduler {
-  readonly #options: Pick<NodeContext, "store" | "clock" | "settings" | "fail">;
+type Options = Pick<NodeContext, "store" | "clock" | "settings" | "fail">;
+
+export class PartitionGroupCommit {
+  readonly #options: Options;
   #awake = new Set<Wakeable>();
   #isScheduled = false;
   /** Number of durable writes in flight. */
@@ -18,7 +19,7 @@ export class TurnScheduler {
   #failed = false;
   #stopped = false;
 
-  constructor(options: Pick<NodeContext, "store" | "clock" | "settings" | "fail">) {
+  constructor(options: Options) {
     this.#options = options;
   }
 
@@ -51,13 +52,15 @@ export class TurnScheduler {
     this.#stopped = true;
   }
 
-  /** Writes everything from this turn as one batch. */
+  /** Writes everything from this turn as one batch. The scheduler limits the evaluations in it (S23). */
   #end(): void {
     this.#isScheduled = false;
     if (this.#failed || this.#stopped) return;
     const turn = new Turn();
+    const awake = this.#awake;
+    this.#awake = new Set();
     try {
-      this.#flush(turn);
+      for (const partition of awake) partition.flush(turn);
     } catch (error) {
       return this.#options.fail(error);
     }
@@ -72,23 +75,6 @@ export class TurnScheduler {
       this.#options.store
         .write(turn.applied, { sync: "none" })
         .then(() => this.#unlessFailed(() => callEach(turn.afterVisible)), this.#options.fail);
-    }
-  }
-
-  /** Flushes partitions for as long as a turn may take. The rest go first in the next turn. */
-  #flush(turn: Turn): void {
-    const { clock } = this.#options;
-    const awake = this.#awake;
-    this.#awake = new Set();
-    const endMs = clock.monotonicMs() + TURN_MS;
-    let count = 0;
-    for (const partition of awake) {
-      if (count > 0 && clock.monotonicMs() >= endMs) {
-        this.#awake = new Set([...[...awake].slice(count), ...this.#awake]);
-        return this.wake(partition);
-      }
-      partition.flush(turn);
-      count++;
     }
   }
 

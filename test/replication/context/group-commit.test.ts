@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { TurnScheduler } from "../../../replication/context/turn-scheduler.js";
+import { PartitionGroupCommit } from "../../../replication/context/group-commit.js";
 import { DEFAULT_REPLICATION_SETTINGS } from "../../../replication/settings.js";
 import type { CachedStore } from "../../../storage/cache/cached-store.js";
 import { ManualClock } from "../../support/manual-clock.js";
@@ -10,7 +10,7 @@ test("replication work that was queued behind a disk write runs before that writ
   clock.atTurnEnd = (callback) => void atTurnEnd.push(callback);
   const written = Promise.resolve();
   const store = { write: () => written } as unknown as CachedStore;
-  const scheduler = new TurnScheduler({
+  const scheduler = new PartitionGroupCommit({
     store,
     clock,
     settings: DEFAULT_REPLICATION_SETTINGS,
