@@ -43,7 +43,7 @@ export class Maintenance {
     for (const id of replicasOf(configuration))
       if (id !== self) appliedEverywhere = Math.min(appliedEverywhere, appliedBy(id, replica.partition));
     replica.tick(nowMs);
-    const first = configuration.voters[0]?.[0];
+    const first = configuration.leader ?? configuration.voters[0]?.[0];
     const preferred = first !== undefined && isLeaving(first) ? undefined : first;
     replica.maintain(nowMs, { appliedEverywhere, preferred });
   }

@@ -20,11 +20,17 @@ export interface Configuration {
   readonly learners: readonly NodeId[];
   /** Nodes that learners should copy from, best first. Absent if any voter will do. */
   readonly sources?: readonly NodeId[];
+  /** The preferred leader, unless that is the first voter. It can change within an epoch. */
+  readonly leader?: NodeId;
 }
 
 export function configurationOf(partition: PartitionConfiguration): Configuration {
-  const { epoch, replicas, phase, next = [], recoveredAt } = partition;
-  const versions = { epoch, ...(recoveredAt !== undefined && { recoveryEpoch: recoveredAt }) };
+  const { epoch, replicas, phase, next = [], recoveredAt, leader } = partition;
+  const versions = {
+    epoch,
+    ...(recoveredAt !== undefined && { recoveryEpoch: recoveredAt }),
+    ...(leader !== undefined && { leader }),
+  };
   switch (phase) {
     case "stable":
       return { ...versions, voters: [replicas], learners: [] };

@@ -39,6 +39,21 @@ export const memberSchema = z.object({
   weight: z.number().positive().max(TOPOLOGY_LIMITS.weight),
 });
 
+const shareSchema = z.number().min(0).max(1);
+/** The fields of a recorded move, in the order of its row. */
+const LOAD_MOVE = {
+  epoch: epochSchema,
+  atMs: z.number(),
+  kind: z.enum(["leader", "replica"]),
+  partition: partitionIdSchema,
+  from: nameSchema,
+  to: nameSchema,
+  fromCpu: shareSchema,
+  toCpu: shareSchema,
+  meanCpu: shareSchema,
+};
+const LOAD_MOVE_FIELDS = Object.keys(LOAD_MOVE) as (keyof typeof LOAD_MOVE)[];
+
 const documentSchema = z.object({
   clusterVersion: clusterVersionSchema,
   clusterId: nameSchema,
@@ -80,12 +95,26 @@ const documentSchema = z.object({
   split: z
     .object({ id: epochSchema, count: z.int().max(PARTITIONS_MAX), openTo: z.int(), isCanceled: z.boolean() })
     .optional(),
+  /** For each partition, the position of its preferred leader among its replicas. Absent if all are 0. */
+  leaders: list(z.int().min(0), 0, TOPOLOGY_LIMITS.partitions).default([]),
+  balancing: z
+    .object({
+      isPaused: z.boolean(),
+      copying: list(partitionIdSchema, 0, TOPOLOGY_LIMITS.partitions),
+      planEpoch: epochSchema.optional(),
+    })
+    .optional(),
+  /** Apart from `balancing`, so that a patch repeats the moves only when there are new ones. */
+  loadMoves: list(row(LOAD_MOVE), 0, TOPOLOGY_LIMITS.loadMoves).default([]),
 });
 
 export function encodeTopology(topology: Topology): Uint8Array {
-  const { clusterId, epoch, replicationFactor, votersEpoch, fenced } = topology;
+  const { clusterId, epoch, replicationFactor, votersEpoch, fenced, balancing } = topology;
   const positions = new Map(topology.members.map(({ nodeId }, position) => [nodeId, position]));
   const toPositions = (nodes: readonly NodeId[]): number[] => nodes.map((nodeId) => positions.get(nodeId)!);
+  const leaders = topology.partitions.map(({ replicas, leader }) =>
+    leader === undefined ? 0 : replicas.indexOf(leader),
+  );
   const document = {
     clusterVersion: topology.clusterVersion,
     clusterId,
@@ -102,6 +131,11 @@ export function encodeTopology(topology: Topology): Uint8Array {
     fenced,
     ...(topology.cutoverTimes.length > 0 && { sealTimes: topology.cutoverTimes }),
     split: topology.split,
+    ...(leaders.some((position) => position !== 0) && { leaders }),
+    ...(balancing !== undefined && {
+      balancing: { isPaused: balancing.isPaused, copying: balancing.copying, planEpoch: balancing.planEpoch },
+      loadMoves: balancing.moves.map((move) => LOAD_MOVE_FIELDS.map((field) => move[field])),
+    }),
     // Each row is [epoch, phase, replicas, next, target, recoveredAt]. A missing `next` or `target` is [], and trailing
     // empty fields are omitted.
     partitions: topology.partitions.map(
@@ -128,12 +162,16 @@ export function decodeTopology(bytes: Uint8Array): Topology {
   const document = parseDocument(documentSchema, bytes, BYTES_MAX);
   const { clusterId, epoch, replicationFactor, members, voters, votersEpoch, lineage, fenced, partitions } =
     document;
-  const { sealTimes: cutoverTimes, split } = document;
+  const { sealTimes: cutoverTimes, split, leaders, balancing, loadMoves } = document;
   const foundingCount = partitions.length - cutoverTimes.length;
   if (!Number.isInteger(Math.log2(foundingCount)))
     throw new FormatError("partitions", "the number of partitions is not a power of two");
   if (split !== undefined && !(partitions.length <= split.openTo && split.openTo <= split.count))
     throw new FormatError("split", "the open partitions are not among those to come");
+  if (leaders.some((position, id) => partitions[id]?.replicas[position] === undefined))
+    throw new FormatError("leaders", "a preferred leader is not a replica");
+  if (balancing?.copying.some((id) => id >= partitions.length) === true)
+    throw new FormatError("balancing.copying", "there is no such partition");
   const toNodes = (path: string, positions: readonly number[]): NodeId[] =>
     positions.map((position) => {
       if (position >= members.length) throw new FormatError(path, `there is no member ${position}`);
@@ -148,6 +186,7 @@ export function decodeTopology(bytes: Uint8Array): Topology {
     foundingCount,
     cutoverTimes,
     ...(split !== undefined && { split }),
+    ...(balancing !== undefined && { balancing: { ...balancing, moves: loadMoves } }),
     replicationFactor,
     members,
     voters: toNodes("voters", voters),
@@ -158,6 +197,7 @@ export function decodeTopology(bytes: Uint8Array): Topology {
       ({ epoch: own, phase, replicas, next = [], target = [], recoveredAt }, id) => ({
         epoch: own,
         replicas: toNodes(`partitions.${id}.replicas`, replicas),
+        ...((leaders[id] ?? 0) > 0 && { leader: members[replicas[leaders[id]!]!]!.nodeId }),
         phase,
         ...(next.length > 0 && { next: toNodes(`partitions.${id}.next`, next) }),
         ...(target.length > 0 && { target: toNodes(`partitions.${id}.target`, target) }),

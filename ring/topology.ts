@@ -61,8 +61,10 @@ export type MovePhase = "stable" | "learners" | "joint";
 export interface PartitionConfiguration {
   /** Starts at 1 and increases by one with every change to `replicas`, `next` or `phase`. */
   readonly epoch: Epoch;
-  /** In preference order, with the preferred leader first. During a move, these are the old replicas. */
+  /** In preference order. The first runs the partition's jobs. During a move, these are the old replicas. */
   readonly replicas: readonly NodeId[];
+  /** The preferred leader, unless that is the first replica (S32). Invariant: it is one of the other replicas. */
+  readonly leader?: NodeId | undefined;
   readonly phase: MovePhase;
   /** The replicas after the move. Invariant: present exactly when `phase` is not "stable". */
   readonly next?: readonly NodeId[] | undefined;
@@ -98,6 +100,29 @@ export interface Split {
   readonly isCanceled: boolean;
 }
 
+/** A partition's leadership, or one of its replicas, goes from a busy node to another. */
+export interface LoadMove {
+  readonly kind: "leader" | "replica";
+  readonly partition: PartitionId;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** The reason: the CPU load of both nodes and of the average node, from 0 to 1. */
+  readonly fromCpu: number;
+  readonly toCpu: number;
+  readonly meanCpu: number;
+}
+
+/** What the cluster remembers of balancing its load (S32 to S35). It needs cluster version 4. */
+export interface Balancing {
+  readonly isPaused: boolean;
+  /** The latest moves, oldest first, each with the epoch that began it. Their nodes need not be members any more. */
+  readonly moves: readonly (LoadMove & { readonly epoch: Epoch; readonly atMs: number })[];
+  /** The partitions that have a target because of the load, and not because of a plan. */
+  readonly copying: readonly PartitionId[];
+  /** See `planEpochOf`. */
+  readonly planEpoch?: Epoch | undefined;
+}
+
 export interface Topology {
   readonly clusterId: ClusterId;
   readonly arnScope: ArnScope;
@@ -111,6 +136,7 @@ export interface Topology {
   /** For each child, in order, the Unix time of its cutover in milliseconds. The times ascend strictly (L21). */
   readonly cutoverTimes: readonly number[];
   readonly split?: Split | undefined;
+  readonly balancing?: Balancing | undefined;
   readonly replicationFactor: number;
   readonly members: readonly TopologyMember[];
   /** The voters of the system group: 3, 5 or 7 (1 in smaller clusters), changed one at a time (R29). */
@@ -133,6 +159,27 @@ export function lastRecoveryOf({ lineage }: Topology): Epoch {
   return lineage?.epoch ?? 0;
 }
 
+/** Returns the last epoch that changed more than preferred leaders or the pause. Plans made since then are still good. */
+export function planEpochOf({ balancing, epoch }: Topology): Epoch {
+  return balancing?.planEpoch ?? epoch;
+}
+
+/** Whether a plan that was made at this epoch may be committed. */
+export function isPlanCurrent(topology: Topology, basedOn: Epoch): boolean {
+  return planEpochOf(topology) <= basedOn && basedOn <= topology.epoch;
+}
+
+export function preferredLeaderOf({ leader, replicas }: PartitionConfiguration): NodeId {
+  return leader ?? replicas[0]!;
+}
+
+export function withLeader(
+  { leader: _former, ...partition }: PartitionConfiguration,
+  leader: NodeId | undefined,
+): PartitionConfiguration {
+  return leader === undefined || leader === partition.replicas[0] ? partition : { ...partition, leader };
+}
+
 /** Limits on a topology's contents, checked by transitions and when decoding. */
 export const TOPOLOGY_LIMITS = {
   members: 1_000,
@@ -141,6 +188,7 @@ export const TOPOLOGY_LIMITS = {
   voters: 7,
   fenced: 10_000,
   weight: 1_000,
+  loadMoves: 32,
   /** Maximum length of a name, zone, machine or id. */
   text: 255,
 } as const;

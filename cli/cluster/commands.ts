@@ -100,7 +100,24 @@ export function addClusterCommands(program: Command, context: CommandContext): v
     .addOption(durationOption("--timeout", "how long to wait for the split", { defaultMs: DAY_MS }))
     .action((options: SplitOptions) => run(({ split }) => split(options, context)));
 
+  addBalancingCommands(program, context);
   addUpgradeCommands(program, context);
+}
+
+function addBalancingCommands(program: Command, context: CommandContext): void {
+  const balancing = program
+    .command("balancing")
+    .description("see, pause or resume how leaders follow the load");
+  const add = adderOf(balancing, context);
+  withOutputOption(
+    add("status", "show the latest moves with their reasons, and what no move can help", []),
+  ).action((options: InspectOptions) => run(({ showBalancing }) => showBalancing(options, context)));
+  add("pause", "begin no further move for the load, also after a restart", []).action(
+    (options: InspectOptions) => run(({ pauseBalancing }) => pauseBalancing(options, context)),
+  );
+  add("resume", "let leaders and replicas follow the load again", []).action((options: InspectOptions) =>
+    run(({ resumeBalancing }) => resumeBalancing(options, context)),
+  );
 }
 
 function addUpgradeCommands(program: Command, context: CommandContext): void {

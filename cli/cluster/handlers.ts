@@ -3,6 +3,7 @@
  * so that `covey --help` and `covey start` do not pay for it.
  */
 export { printPage } from "../admin/page.js";
+export { pauseBalancing, resumeBalancing, showBalancing } from "./balancing.js";
 export { showConsoleLink } from "./console-link.js";
 export { drain, undrain } from "./drain.js";
 export { changeMembers } from "./member-change.js";

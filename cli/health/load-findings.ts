@@ -13,6 +13,8 @@ const FAR_IF_HOT = 1.5;
 const EXCESS_MIN = { cpu: 0.15, requests: 10, weight: 0.01 };
 /** A node is busy while it starts and catches up. */
 const UPTIME_MS_MIN = 30_000;
+const FIND_HOT_KEYS =
+  'Find the hot keys and their principals with "covey top", and spread the requests over more keys.';
 const SHORTAGE_MAX = 0.25;
 /** A throttled thread also waits, so the more exact causes come first. */
 const SHORTAGES = [
@@ -22,12 +24,18 @@ const SHORTAGES = [
 ] as const;
 
 type ClusterNode = RouteOutput<"nodes">["nodes"][number];
+type HotPartition = RouteOutput<"balancing">["hot"][number];
 export type Reachable = ClusterNode & {
   readonly [Key in "details" | "load"]-?: NonNullable<ClusterNode[Key]>;
 };
 
 export function loadTroubles(up: readonly Reachable[]): Trouble[] {
   return [...up.flatMap(shortageTroubles), ...unevenTroubles(up)];
+}
+
+/** Says that balancing has left a partition where it is, and why. */
+export function describeHotPartition({ partition, cpu, meanCpu }: HotPartition, node: string): string {
+  return `Partition ${partition} alone keeps ${node} busy, and would do the same to any other node: its CPU load is ${formatPercent(cpu)}, and the mean is ${formatPercent(meanCpu)}.`;
 }
 
 function shortageTroubles({ name, details: { cpuShortage, uptimeMs } }: Reachable): Trouble[] {
@@ -48,7 +56,10 @@ function unevenTroubles(up: readonly Reachable[]): Trouble[] {
   const medianOf = (stat: keyof typeof EXCESS_MIN): number =>
     nodes.map((node) => statsOf(node)[stat]).sort((a, b) => a - b)[(nodes.length - 1) >> 1] ?? 0;
   const median = { cpu: medianOf("cpu"), requests: medianOf("requests"), weight: medianOf("weight") };
+  const unmovable = up.flatMap(({ details }) => details.balancing?.hot ?? []);
   return nodes.flatMap((node) => {
+    const hot = unmovable.find(({ nodeId }) => nodeId === node.nodeId);
+    if (hot !== undefined) return warning(describeHotPartition(hot, node.name), FIND_HOT_KEYS);
     const own = statsOf(node);
     const exceeds = (stat: keyof typeof EXCESS_MIN, times = FAR): boolean =>
       own[stat] >= Math.max(times * median[stat], median[stat] + EXCESS_MIN[stat]);
@@ -56,11 +67,7 @@ function unevenTroubles(up: readonly Reachable[]): Trouble[] {
     if (node.details.uptimeMs < UPTIME_MS_MIN || !exceeds("cpu", isHot ? FAR_IF_HOT : FAR)) return [];
     const what = `${node.name} is far busier than the others: its CPU load is ${formatPercent(own.cpu)}, and the median is ${formatPercent(median.cpu)}.`;
     // This comes first, because Covey's own client sends its requests to the leader.
-    if (isHot)
-      return warning(
-        `${what} ${describeReplicas(node)}`,
-        'Find the hot keys and their principals with "covey top", and spread the requests over more keys.',
-      );
+    if (isHot) return warning(`${what} ${describeReplicas(node)}`, FIND_HOT_KEYS);
     if (exceeds("requests"))
       return warning(
         `${what} Clients send it ${rate(own.requests)}, and the median node ${rate(median.requests)}.`,

@@ -111,14 +111,18 @@ function tableRow(hot: Snapshot["hot"]["tables"][number]): string[] {
   return [hot.table, ...trafficCells(hot), ...units.map(rate)];
 }
 
+export function describeKey({ key }: Pick<HotKey, "key">): string {
+  const text = key?.map(({ name, value }) => `${name}=${Object.values(value).join("")}`).join(", ");
+  if (text === undefined) return "(hidden: needs dynamodb:Scan)";
+  return text.length > KEY_LENGTH_MAX ? `${text.slice(0, KEY_LENGTH_MAX - 1)}…` : text;
+}
+
 function keyRow(hot: Omit<HotKey, "partition">, detail: string): string[] {
-  const text = hot.key?.map(({ name, value }) => `${name}=${Object.values(value).join("")}`).join(", ");
-  const key = text === undefined ? "(hidden: needs dynamodb:Scan)" : text;
   return [
     hot.index === undefined ? hot.table : `${hot.table}/${hot.index}`,
     ...trafficCells(hot),
     detail,
-    key.length > KEY_LENGTH_MAX ? `${key.slice(0, KEY_LENGTH_MAX - 1)}…` : key,
+    describeKey(hot),
   ];
 }
 

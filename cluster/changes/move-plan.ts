@@ -11,6 +11,7 @@ import { place } from "../../ring/placement.js";
 import type { Refused } from "./refusal.js";
 import { applyChanges, type MoveTarget, type TopologyChange } from "./topology-change.js";
 import {
+  planEpochOf,
   sameNodes,
   stayingMembers,
   type PartitionConfiguration,
@@ -29,7 +30,7 @@ export interface PlannedMove {
 
 export interface MovePlan {
   readonly kind: "plan";
-  /** The topology epoch that the plan was made for. It cannot be committed at any other epoch. */
+  /** The topology epoch that the plan was made for. See `isPlanCurrent`. */
   readonly basedOn: Epoch;
   readonly changes: readonly MembershipChange[];
   readonly targets: readonly MoveTarget[];
@@ -71,7 +72,7 @@ export function planMoves(
     moves.push(...movesBetween(partition, current.replicas, replicas, { successorOf, bytesOf }));
   });
   const bytes = moves.reduce((sum, move) => sum + move.bytes, 0);
-  return { kind: "plan", basedOn: topology.epoch, changes, targets, moves, bytes };
+  return { kind: "plan", basedOn: planEpochOf(topology), changes, targets, moves, bytes };
 }
 
 /** Returns the changes that commit a plan. They must be applied together. */

@@ -8,6 +8,7 @@
  * Source: Cassandra CEP-21, `tcm/Transformation.java` (metadata changes as values in a log).
  */
 import type { Epoch, NodeId, PartitionId } from "../../core/ids.js";
+import { balancingAfter, changeByLoad, keepingLeader, type LoadChange } from "./load-change.js";
 import { changeMembership, type MembershipChange } from "./membership-change.js";
 import { changePartition, type PartitionChange } from "./partition-change.js";
 import { changeByRecovery, type RecoveryChange } from "./recovery-change.js";
@@ -16,6 +17,7 @@ import { continues } from "./topology-judge.js";
 import { FailedAssertion } from "../../replication/consensus/assertion.js";
 import { sharingOf } from "../../ring/machines.js";
 import {
+  isPlanCurrent,
   replicaCountOf,
   sameNodes,
   stayingMembers,
@@ -23,6 +25,7 @@ import {
   type Topology,
   type TopologyMember,
   openParentsOf,
+  withLeader,
 } from "../../ring/topology.js";
 import { canceled, changeBySplit, type SplitChange } from "./split-change.js";
 
@@ -53,7 +56,8 @@ export type TopologyChange =
   | PartitionChange
   | RecoveryChange
   | VersionChange
-  | SplitChange;
+  | SplitChange
+  | LoadChange;
 
 export type ChangeOutcome = { readonly kind: "changed"; readonly topology: Topology } | Refused;
 
@@ -68,7 +72,8 @@ export function applyChanges(topology: Topology, changes: readonly TopologyChang
     if ("kind" in result) return result;
     next = result;
   }
-  next = { ...next, epoch: next.epoch + 1 };
+  const balancing = balancingAfter(topology, changes, next);
+  next = { ...next, epoch: next.epoch + 1, ...(balancing !== undefined && { balancing }) };
   assertSuccessor(topology, next);
   return { kind: "changed", topology: next };
 }
@@ -112,8 +117,13 @@ function transform(topology: Topology, change: TopologyChange): Topology | Refus
         return refused("wrongState", `partition ${change.partition} is splitting`);
       const result = changePartition(topology, change);
       if ("kind" in result) return result;
-      return { ...topology, partitions: topology.partitions.with(change.partition, result) };
+      const kept = keepingLeader(topology.partitions[change.partition]!, result);
+      return { ...topology, partitions: topology.partitions.with(change.partition, kept) };
     }
+    case "followLoad":
+    case "abandonCopy":
+    case "pauseBalancing":
+      return changeByLoad(topology, change);
     case "recoverPartition":
     case "restartPositions":
     case "recoverVoters":
@@ -145,7 +155,7 @@ function transform(topology: Topology, change: TopologyChange): Topology | Refus
 }
 
 function commitPlan(topology: Topology, basedOn: Epoch, targets: readonly MoveTarget[]): Topology | Refused {
-  if (basedOn !== topology.epoch) {
+  if (!isPlanCurrent(topology, basedOn)) {
     return refused(
       "stale",
       `the plan is based on epoch ${basedOn}, but the topology is at epoch ${topology.epoch}: plan again`,
@@ -168,7 +178,10 @@ function commitPlan(topology: Topology, basedOn: Epoch, targets: readonly MoveTa
     }
     wanted.set(partition, replicas);
   }
-  const partitions = topology.partitions.map((partition, id) => withTarget(partition, wanted.get(id)));
+  // A plan spreads the first replicas evenly, so they lead the partitions that it changes.
+  const partitions = topology.partitions.map((partition, id) =>
+    withTarget(wanted.has(id) ? withLeader(partition, undefined) : partition, wanted.get(id)),
+  );
   // A joining member that gets no partitions becomes active now. The others become active when their partitions arrive.
   const used = new Set(partitions.flatMap(({ replicas, target }) => target ?? replicas));
   const members = topology.members.map((member): TopologyMember =>

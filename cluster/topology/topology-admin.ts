@@ -9,7 +9,7 @@ import type { Refused } from "../changes/refusal.js";
 import { refused } from "../changes/refusal.js";
 import { applyChanges, type ChangeOutcome, type TopologyChange } from "../changes/topology-change.js";
 import { currentWarnings, remainingWarnings } from "../changes/topology-warnings.js";
-import { partitionsOf, type Topology } from "../../ring/topology.js";
+import { isPlanCurrent, partitionsOf, type Topology } from "../../ring/topology.js";
 import { planSplit, type SplitContext, type SplitPlan } from "../changes/split-plan.js";
 import { describeUpdate, pendingUpdates, updateWarning } from "./member-updates.js";
 import { planIdOf, recoveryIdOf } from "./plan-id.js";
@@ -115,7 +115,8 @@ export class TopologyAdmin {
   async commit(request: TopologyRequest, basis: Basis): Promise<ChangeOutcome> {
     const bytesOf = await this.#driver.estimateSizes();
     return this.#change((topology) => {
-      if ("basedOn" in basis && topology.epoch !== basis.basedOn) return stale(basis.basedOn, topology);
+      if ("basedOn" in basis && !isPlanCurrent(topology, basis.basedOn))
+        return stale(basis.basedOn, topology);
       const plan = planOf(topology, request, { ...this.#driver.context(), bytesOf });
       if (plan.kind === "refused") return plan;
       if ("planId" in basis && planIdOf(plan) !== basis.planId)
@@ -153,7 +154,7 @@ export class TopologyAdmin {
   async startSplit(basedOn: Epoch, freeBytesOf: SplitContext["freeBytesOf"]): Promise<ChangeOutcome> {
     const bytesOf = await this.#driver.estimateSizes();
     return this.#change((topology) => {
-      if (topology.epoch !== basedOn) return stale(basedOn, topology);
+      if (!isPlanCurrent(topology, basedOn)) return stale(basedOn, topology);
       const plan = planSplit(topology, { ...this.#driver.context(), bytesOf, freeBytesOf });
       return plan.kind === "refused" ? plan : [{ kind: "startSplit" }];
     });
@@ -163,6 +164,14 @@ export class TopologyAdmin {
   async cancelSplit(): Promise<ChangeOutcome> {
     await this.#driver.writer.refresh();
     return this.#change(({ split }) => (split?.isCanceled === false ? [{ kind: "cancelSplit" }] : []));
+  }
+
+  /** Pauses or resumes the balancing of load. Does nothing if it is so already. Throws the same errors as `commit`. */
+  async pauseBalancing(isPaused: boolean): Promise<ChangeOutcome> {
+    await this.#driver.writer.refresh();
+    return this.#change(({ balancing }) =>
+      (balancing?.isPaused ?? false) === isPaused ? [] : [{ kind: "pauseBalancing", isPaused }],
+    );
   }
 
   /** Raises the cluster version, after which older builds cannot run (S29). Throws the same errors as `commit`. */

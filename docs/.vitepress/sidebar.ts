@@ -50,6 +50,7 @@ export function sections(): Section[] {
       "docs/recovery.md",
       ["docs/sizing.md", "Sizing"],
       "docs/capacity.md",
+      ["docs/balancing.md", "Uneven load"],
       ["docs/overload.md", "Overload"],
       ["docs/tracing.md", "Tracing"],
     ]),

@@ -156,6 +156,9 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     startSplit: async ({ basedOn }) =>
       epochOf(await topology().startSplit(basedOn, await monitor().freeBytes())),
     cancelSplit: async () => epochOf(await topology().cancelSplit()),
+    balancing: () => monitor().balancing(),
+    pauseBalancing: async () => epochOf(await topology().pauseBalancing(true)),
+    resumeBalancing: async () => epochOf(await topology().pauseBalancing(false)),
     finishUpgrade: async ({ version }) => epochOf(await topology().finishUpgrade(version)),
     planRecovery: async ({ lost }) => {
       const plan = await topology().planRecovery(lost);

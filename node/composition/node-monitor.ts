@@ -9,6 +9,7 @@ import { exposedHost } from "../config/exposure.js";
 import type { NodeConfig } from "../config/settings.js";
 import { recentCpuShortage, type CpuShortage } from "../cpu-shortage.js";
 import type { Metrics } from "../metrics/metrics.js";
+import { loadSourceOf } from "../monitor/balancing.js";
 import { ClusterMonitor, STORE_CHECK_MS, type ClusterMonitorOptions } from "../monitor/cluster-monitor.js";
 import type { WorkMeter } from "../monitor/work-meter.js";
 import { VERSION } from "../../core/version.js";
@@ -36,9 +37,11 @@ export interface NodeMonitorOptions extends ProcessContext {
   readonly failingProviders: () => string[];
 }
 
-/** Call after `services` have started. */
+/** Call after `services` have started. It starts their balancer too, which gets its load from the same readings. */
 export async function createMonitor(options: NodeMonitorOptions): Promise<ClusterMonitor> {
   const { services, directory, clock, transport, members } = options;
+  const own = new OwnReport(options, await diskUsage(directory.path));
+  services.balancer.start(loadSourceOf(() => own.reading(), options.work));
   const monitor = new ClusterMonitor({
     self: directory.nodeId,
     clock,
@@ -51,7 +54,7 @@ export async function createMonitor(options: NodeMonitorOptions): Promise<Cluste
     hasLostMajority: () => services.majority.isLost,
     isStarting: () => services.startupNotReadyReason !== "",
     clockOffsets: () => services.replication.clockOffsets(),
-    own: new OwnReport(options, await diskUsage(directory.path)),
+    own,
   });
   // The catalog subscribed when the services started, so it has taken in each change by now.
   services.systemGroup.onChange(() => monitor.noticeChanges());
@@ -109,6 +112,7 @@ class OwnReport implements Own {
         lacksVectorMemory: services.vectors.isTooSmall,
         clockStepMs: Math.round(services.database.time.stepMs),
         busiestReplicas: this.#options.work.report().replicas,
+        balancing: services.balancer.status,
         kernelBootId: directory.machineBoot,
         openFilesMax,
         failingProviders: this.#options.failingProviders(),

@@ -72,8 +72,9 @@ export class NodeStatus implements ClusterView {
       nodes: topology.members.map(({ nodeId, name, zone }) =>
         nodeViewOf(nodeId, name, zone, known.get(nodeId)),
       ),
-      partitions: topology.partitions.map(({ replicas }, partition) => ({
-        replicas,
+      partitions: topology.partitions.map(({ replicas, leader }, partition) => ({
+        // A client that knows no leader asks the first of these.
+        replicas: leader === undefined ? replicas : [leader, ...replicas.filter((id) => id !== leader)],
         leader: this.leaderOf(partition),
       })),
     };

@@ -14,14 +14,23 @@ import type { ParsedInput, RouteOutput } from "../admin/api/routes.js";
 import { judgeStop, type StopJudgement } from "../admin/api/stop-safety.js";
 import { HISTORY_MS } from "../admin/api/summary.js";
 import { userOrRoleOf } from "../security/auth-context.js";
+import { balancingOf } from "./balancing.js";
 import { EventLog, type ClusterView } from "./event-log.js";
 import { busiestPrincipalsOf, hotReplyOf, hotSpotsOf, type IsAllowed } from "./hot-spots.js";
 import { LoadHistory, STEP_MS } from "./load-history.js";
-import { loadOf } from "./load.js";
+import { loadOf, type OwnReading } from "./load.js";
 import { REPLY_TIMEOUT_MS, PeerPoll, type PeerPollOptions } from "./peer-poll.js";
-import type { PollReply, PollRequest, Reading, Summary } from "./poll-requests.js";
+import type { PollReply, PollRequest, Summary } from "./poll-requests.js";
 import { MINUTE_MS, UsageLedger } from "./usage-ledger.js";
 
+/** The events that a starting node would take for new when it catches up. */
+const LEARNED_LATE = new Set([
+  "tableDeleted",
+  "leaderMoved",
+  "replicaMoved",
+  "balancingPaused",
+  "balancingResumed",
+]);
 const TICK_MS = 1_000;
 /** Requests share the replies of a poll for this long. */
 const FRESH_MS = 500;
@@ -54,7 +63,7 @@ export interface ClusterMonitorOptions extends Omit<PeerPollOptions, "replies"> 
   readonly isStarting: () => boolean;
   readonly clockOffsets: () => ReadonlyMap<NodeId, number>;
   readonly own: {
-    reading(): Omit<Reading, "accesses" | "partitionsPerRow" | "historyMs">;
+    reading(): OwnReading;
     usage(): PollReply<"usage">;
     leading(): PollReply<"leading">;
     principals(): PollReply<"hot">["principals"];
@@ -183,7 +192,7 @@ export class ClusterMonitor {
       clock.wallMs(),
       this.#view(),
       ({ kind, subject }) =>
-        !isStarting() || (kind === "tableCreated" ? isNew(subject) : kind !== "tableDeleted"),
+        !isStarting() || (kind === "tableCreated" ? isNew(subject) : !LEARNED_LATE.has(kind)),
     );
   }
 
@@ -196,6 +205,11 @@ export class ClusterMonitor {
       node.clockOffsetMs === undefined ? node : { ...node, clockOffsetMs: node.clockOffsetMs - ownMs },
     );
     return { nodeId: self, atMs: clock.wallMs(), nodes: shifted, total };
+  }
+
+  async balancing(): Promise<RouteOutput<"balancing">> {
+    const { nodes } = await this.#summary("allNodes");
+    return balancingOf(this.#options.topology(), nodes);
   }
 
   history({ afterMs, perNode }: ParsedInput<"history">): Promise<RouteOutput<"history">> {
@@ -530,6 +544,7 @@ export class ClusterMonitor {
       isMoving: topology.partitions.some(({ phase, target }) => phase !== "stable" || target !== undefined),
       partitionCount: topology.partitionCount,
       splitCount: topology.split?.count,
+      balancing: topology.balancing,
       hasLostMajority: hasLostMajority(),
       tables: this.#tableNames.byId,
     };

@@ -3,7 +3,9 @@
  * by comparing two views. No events are sent between running nodes, and so there are no duplicates to remove.
  */
 import type { NodeId } from "../../core/ids.js";
+import type { Balancing } from "../../ring/topology.js";
 import type { RouteOutput } from "../admin/api/routes.js";
+import { describeMove } from "./balancing.js";
 
 const EVENTS_MAX = 200;
 /** A large cluster keeps more, so that the events of a zone that fails and returns do not push out all others. */
@@ -29,6 +31,7 @@ export interface ClusterView {
   readonly partitionCount: number;
   /** The number of partitions that the split under way will end with. */
   readonly splitCount: number | undefined;
+  readonly balancing?: Balancing | undefined;
   readonly hasLostMajority: boolean;
   /** Names by table id. Pass the same map while nothing changes. */
   readonly tables: ReadonlyMap<number, string>;
@@ -97,7 +100,7 @@ export class EventLog {
 
 function changesBetween(before: ClusterView, after: ClusterView): Change[] {
   const changes = [...after.nodes].flatMap(([nodeId, node]) => nodeChanges(before.nodes.get(nodeId), node));
-  changes.push(...splitChanges(before, after));
+  changes.push(...splitChanges(before, after), ...balancingChanges(before, after));
   if (after.isMoving !== before.isMoving)
     changes.push(
       after.isMoving
@@ -132,6 +135,23 @@ function splitChanges(before: ClusterView, { splitCount, partitionCount: count }
   return before.splitCount !== undefined || count > before.partitionCount
     ? [change("splitFinished", "info", `The split has ended, and the cluster has ${count} partitions`)]
     : [];
+}
+
+function balancingChanges({ balancing: before }: ClusterView, { balancing, nodes }: ClusterView): Change[] {
+  const nameOf = (nodeId: NodeId): string => nodes.get(nodeId)?.name ?? nodeId;
+  const changes = (balancing?.moves ?? [])
+    .filter(({ epoch }) => epoch > (before?.moves.at(-1)?.epoch ?? 0))
+    .map((move): Change => ({
+      kind: `${move.kind}Moved`,
+      severity: "info",
+      subject: nameOf(move.from),
+      message: describeMove(move, nameOf),
+    }));
+  if (balancing?.isPaused === true && before?.isPaused !== true)
+    changes.push(change("balancingPaused", "info", "An operator has paused the balancing of load"));
+  if (balancing?.isPaused !== true && before?.isPaused === true)
+    changes.push(change("balancingResumed", "info", "An operator has resumed the balancing of load"));
+  return changes;
 }
 
 function nodeChanges(

@@ -6,10 +6,13 @@ import type { Reading } from "./poll-requests.js";
 export type Load = RouteOutput<"nodes">["total"];
 
 /** Two readings of one node. Without `before`, or if the node restarted in between, the interval begins at its start. */
-export interface Interval {
-  readonly before: Reading | undefined;
-  readonly after: Reading;
+export interface Interval<Totals = Reading> {
+  readonly before: Totals | undefined;
+  readonly after: Totals;
 }
+
+/** The part of a reading that a node makes without its monitor. */
+export type OwnReading = Omit<Reading, "accesses" | "partitionsPerRow" | "historyMs">;
 
 /**
  * Returns the load of one or more nodes. Each node's rates come from its own clock. The percentiles come from the sum
@@ -45,7 +48,8 @@ export function rounded(value: number): number {
   return Math.round(value * 1_000) / 1_000;
 }
 
-function cpuOf(interval: Interval): number {
+/** Returns the share that the node has used of its cores or of its main thread, whichever is more. */
+export function cpuOf(interval: Interval<OwnReading>): number {
   const process = rateOf(interval, ({ cpuMs }) => cpuMs) / interval.after.details.cpuCores;
   return Math.min(
     1,
@@ -65,7 +69,10 @@ function sumRates(intervals: readonly Interval[], of: (reading: Reading) => read
 }
 
 /** Returns how much a total grew per second. */
-function rateOf({ before, after }: Interval, of: (reading: Reading) => number): number {
+function rateOf<Totals extends OwnReading>(
+  { before, after }: Interval<Totals>,
+  of: (reading: Totals) => number,
+): number {
   const growth = (total: typeof of): number => total(after) - (before?.run === after.run ? total(before) : 0);
   const elapsedMs = growth(({ uptimeMs }) => uptimeMs);
   return elapsedMs > 0 ? (Math.max(0, growth(of)) * 1_000) / elapsedMs : 0;

@@ -3,6 +3,7 @@
  * driver, and the database on top of them.
  */
 import { randomTableKey } from "../../access/sealing/table-keyring.js";
+import { Balancer } from "../../cluster/balancing/balancer.js";
 import { roomForTwins } from "../../cluster/changes/split-plan.js";
 import { warnIfSlowToStop } from "../../core/async/slow-stop.js";
 import { Background } from "../../core/background.js";
@@ -93,6 +94,7 @@ export class ClusterServices {
   readonly systemGroup: SystemGroupFollower;
   readonly progress: MemberProgress;
   readonly topology: TopologyDriver;
+  readonly balancer: Balancer;
   readonly recovery: Recovery;
   readonly admin: TopologyAdmin;
   readonly startupCatchUp: StartupCatchUp;
@@ -147,6 +149,16 @@ export class ClusterServices {
       untilNeighbors: (version) => this.systemGroup.untilPeers(version),
     });
     this.topology = this.#createTopology();
+    this.balancer = new Balancer({
+      clock: options.clock,
+      transport: options.transport,
+      driver: this.topology,
+      release: options.directory.build.release,
+      ...options.platform.tuning?.balancing,
+      isDead: (nodeId) => this.members.isDead(nodeId),
+      log: (what, message) => options.logger.info(what, message),
+      fail: options.fail,
+    });
     this.startupCatchUp = new StartupCatchUp({
       self: options.directory.nodeId,
       clock: options.clock,
@@ -281,6 +293,7 @@ export class ClusterServices {
 
   async stop(): Promise<void> {
     this.majority.stop();
+    this.balancer.stop();
     // Stop the database and replication concurrently. The database's background jobs may be waiting for an unreachable
     // majority (for example, when all nodes are stopping), and stopping replication unblocks them.
     await Promise.all([

@@ -2,6 +2,7 @@
  * A node without its ports. It joins gossip; resumes, joins or bootstraps a cluster; opens its store; and runs the
  * cluster's services. A process (`../covey-node.ts`) and the simulator both run this class.
  */
+import { LOAD_TOPIC } from "../../cluster/balancing/load-message.js";
 import { BOOTSTRAP_TOPIC } from "../../cluster/bootstrap/bootstrap-driver.js";
 import { STORE_TOPIC, type StorePeer } from "../../cluster/peer-store-tracker.js";
 import { RECOVERY_TOPIC } from "../../cluster/topology/recovery-message.js";
@@ -202,6 +203,9 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
         },
         [PROGRESS_TOPIC]: (from, bytes) => {
           if (this.#memberIds.has(from)) this.#services?.progress.receive(from, bytes);
+        },
+        [LOAD_TOPIC]: (from, bytes) => {
+          if (this.#memberIds.has(from)) this.#services?.balancer.receive(from, bytes);
         },
         [RECOVERY_TOPIC]: (from, bytes) => this.#services?.recovery.receive(from, bytes),
         [TOPOLOGY_TOPIC]: (from, bytes) => {

@@ -3,6 +3,7 @@
  * (`../composition/system-platform.ts`), and the simulator hands it simulated ones.
  */
 import type { Identities } from "../../access/identities/identities.js";
+import type { BalancingTuning } from "../../cluster/balancing/balancer.js";
 import type { AskStore } from "../../cluster/peer-store-tracker.js";
 import type { Clock } from "../../core/clock.js";
 import type { NodeId } from "../../core/ids.js";
@@ -109,6 +110,7 @@ export interface Tuning {
   /** See `neighborsOf` and `OnDemandLinks`. */
   readonly meshNodesMax?: number;
   readonly linkIdleMs?: number;
+  readonly balancing?: BalancingTuning;
   readonly gossip?: Partial<GossipConfig>;
   readonly archive?: Partial<ArchiveTuning>;
   readonly global?: Partial<GlobalTuning>;

@@ -35,6 +35,8 @@ export class Proposer {
   #selfMatch: LogIndex = 0;
   /** During a handover, nothing new is proposed until this time. */
   #pausedUntilMs = -Infinity;
+  /** The follower that takes over if it gets the whole log during the pause. */
+  #successor: NodeId | undefined;
   /** When the leader last went from idle to having uncommitted entries or waiting reads. Undefined while idle. */
   #workingSinceMs: number | undefined;
   /** Whether to send the commit index even if there are no entries to carry it. */
@@ -138,11 +140,35 @@ export class Proposer {
    * Pauses proposals so that `to` can take over. Returns false if we cannot hand over now or `to` is not up to date.
    */
   pauseForHandOver(to: NodeId, nowMs: number): boolean {
-    const { commitIndex, lastIndex } = this.#log;
-    if (!this.mayPropose(nowMs) || this.matchIndexOf(to) !== lastIndex || commitIndex !== lastIndex)
-      return false;
-    this.#pausedUntilMs = nowMs + this.#parts.settings.campaignMs / 2;
+    if (!this.mayPropose(nowMs) || !this.#hasWholeLog(to)) return false;
+    this.#pause(nowMs);
     return true;
+  }
+
+  /** See `Replica.handOverSoon`. */
+  awaitSuccessor(to: NodeId, nowMs: number): void {
+    if (!this.mayPropose(nowMs)) return;
+    this.#pause(nowMs);
+    this.#successor = to;
+  }
+
+  /** Returns the awaited follower once, when it can take over. */
+  takeSuccessor(nowMs: number): NodeId | undefined {
+    if (nowMs >= this.#pausedUntilMs) this.#successor = undefined;
+    const to = this.#successor;
+    if (to === undefined || !this.#hasWholeLog(to)) return undefined;
+    this.#successor = undefined;
+    this.#pause(nowMs);
+    return to;
+  }
+
+  #pause(nowMs: number): void {
+    this.#pausedUntilMs = nowMs + this.#parts.settings.campaignMs / 2;
+  }
+
+  #hasWholeLog(follower: NodeId): boolean {
+    const { commitIndex, lastIndex } = this.#log;
+    return this.matchIndexOf(follower) === lastIndex && commitIndex === lastIndex;
   }
 
   /** Handles a configuration change: either a new epoch, or only different learners (see `Replica.configure`). */

@@ -339,6 +339,15 @@ export class Replica {
   }
 
   /**
+   * Proposes nothing until a follower has the whole log, and then hands over to it. Under constant writes, no follower gets there
+   * otherwise. If it takes too long, the leader goes on (Ongaro 2014, section 3.10).
+   */
+  handOverSoon(to: NodeId, nowMs: number): void {
+    this.#nowMs = nowMs;
+    this.#proposer?.awaitSuccessor(to, nowMs);
+  }
+
+  /**
    * Steps down, even with writes in flight, and asks `to` to take over. Used when our disk has stalled. It also works
    * for a candidate that has promised its own ballot but not won. The message may be lost, so call this repeatedly
    * until we have promised another node's ballot.
@@ -436,6 +445,9 @@ export class Replica {
     const proposer = this.#proposer;
     if (proposer !== undefined) this.#assertMayLead(proposer);
     proposer?.sendToFollowers(this.#nowMs);
+    const successor = proposer?.takeSuccessor(this.#nowMs);
+    if (successor !== undefined)
+      this.#outgoing.send(successor, { kind: "takeOver", ...this.header, ballot: proposer!.ballot });
     if (this.standing.requiredEnd !== undefined && !endsTooEarly(this.standing, this.#log))
       this.#note("reachedEnd");
     let write: LogWrite | undefined;

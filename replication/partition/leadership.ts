@@ -43,6 +43,10 @@ export class Leadership {
   #unfinished: { readonly commitIndex: LogIndex; readonly sinceMs: number } | undefined;
   /** Number of times we have asked another voter to take over. Used to rotate through the voters. */
   #abdications = 0;
+  /** The end of the log at the previous attempt to hand over to the preferred leader. */
+  #attemptedIndex: LogIndex = Infinity;
+  /** When writes last waited for the preferred leader. */
+  #awaitedMs = -Infinity;
 
   constructor(context: LeadershipContext, consensus: Replica) {
     this.#context = context;
@@ -131,17 +135,23 @@ export class Leadership {
     if (others.length > 0) this.#consensus.abdicate(others[this.#abdications++ % others.length]!, nowMs);
   }
 
-  /** Hands the ballot back to the preferred replica after a delay, if that replica is up to date. */
+  /**
+   * Hands the ballot to the preferred leader after a delay, if that replica is up to date. Writes wait for one that lacks only
+   * the entries since the previous call, but seldom, in case it is too slow (R12).
+   */
   restore(preferred: NodeId | undefined, nowMs: number): void {
     const { self, settings, transport } = this.#context;
-    if (
-      preferred !== undefined &&
-      preferred !== self &&
-      this.#consensus.leadingForMs(nowMs) > settings.handOverAfterMs &&
-      transport.isLinked(preferred)
-    ) {
-      this.#consensus.handOver(preferred, nowMs);
-    }
+    const consensus = this.#consensus;
+    const attemptedIndex = this.#attemptedIndex;
+    this.#attemptedIndex = Infinity;
+    if (preferred === undefined || preferred === self || !transport.isLinked(preferred)) return;
+    if (consensus.leadingForMs(nowMs) <= settings.handOverAfterMs || consensus.handOver(preferred, nowMs))
+      return;
+    this.#attemptedIndex = consensus.lastIndex;
+    const isClose = (consensus.matchIndexOf(preferred) ?? 0) >= attemptedIndex;
+    if (!isClose || nowMs - this.#awaitedMs <= settings.handOverAfterMs) return;
+    this.#awaitedMs = nowMs;
+    consensus.handOverSoon(preferred, nowMs);
   }
 
   /** The other node that may be the leader, or undefined if no such node is reachable. */

@@ -16,7 +16,8 @@ export interface RoutingView {
 }
 
 /**
- * Returns the target for a write or strong read: the leader if it is reachable, otherwise the first reachable voter.
+ * Returns the target for a write or strong read: the leader if it is reachable, otherwise the preferred leader, or else the
+ * first reachable voter.
  */
 export function leaderOf(
   configuration: Configuration,
@@ -26,6 +27,8 @@ export function leaderOf(
   // Ignore a remembered leader that is no longer a voter. It may date from an older configuration.
   const isLeader = leader !== undefined && isVoter(configuration, leader);
   if (isLeader && (leader === self || transport.isLinked(leader))) return leader;
+  const preferred = configuration.leader;
+  if (preferred !== undefined && (preferred === self || transport.isLinked(preferred))) return preferred;
   return votersOf(configuration).find((nodeId) => nodeId === self || transport.isLinked(nodeId));
 }
 

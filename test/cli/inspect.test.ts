@@ -138,6 +138,14 @@ describe("covey doctor", () => {
     ],
     [cluster(busy(0.5, { busiestReplicas: HOT }), busy(0.3), busy(0.3)), /^warning load c .* It leads/],
     [cluster(busy(0.31, {}, 1_000)), /^warning load c .* Clients send it 1,000 requests/],
+    [
+      cluster(
+        busy(0.9, {
+          balancing: { waitingFor: "", hot: [{ partition: 7, nodeId: "c", cpu: 0.9, meanCpu: 0.4 }] },
+        }),
+      ),
+      /^warning load Partition 7 alone keeps c busy, and would do the same .* 90%, .* 40%\. Find/,
+    ],
     [cluster(busy(0.31)), /^warning load c .* neither/],
     [cluster(busy(0.5), busy(0.3), busy(0.3)), /^$/],
     [cluster(busy(0.1, { busiestReplicas: HOT }), busy(0.01), busy(0.01)), /^$/],

@@ -1,4 +1,5 @@
 import { BACKUP_MUTANTS } from "./backup-mutants.js";
+import { BALANCING_MUTANTS } from "./balancing-mutants.js";
 import { BARRIER_MUTANTS } from "./barrier-mutants.js";
 import { BATCH_MUTANTS } from "./batch-mutants.js";
 import { BULK_LOAD_MUTANTS } from "./bulk-load-mutants.js";
@@ -48,4 +49,5 @@ export const ALL_MUTANTS: readonly Mutant[] = [
   ...BULK_LOAD_MUTANTS,
   ...COMPACT_ITEM_MUTANTS,
   ...SUBSCRIPTION_MUTANTS,
+  ...BALANCING_MUTANTS,
 ].map((mutant) => ({ ...mutant, seed: KNOWN_SEEDS[mutant.name], test: KNOWN_TESTS[mutant.name] }));

@@ -10,6 +10,7 @@ import { runMoveFault } from "./topology/move-faults.js";
 import { faultsOf as transferFaults, runTransfersChaos } from "./transfers/transfers-chaos.js";
 import type { WorkloadKind } from "./workload.js";
 import { backups } from "./workloads/backups/backups.js";
+import { balancing } from "./workloads/balancing.js";
 import { batches } from "./workloads/batches.js";
 import { bulkLoads } from "./workloads/bulk-loads.js";
 import { capacity } from "./workloads/capacity.js";
@@ -105,6 +106,11 @@ const TABLE = {
       always: splits,
       hazards: { unsafeRecovery: 0.25 },
     },
+  ),
+  balancing: simulation(
+    "leaders and replicas follow hot keys, under one or two other workloads",
+    [membership, splits, registers, transactions, balancing],
+    { count: [1, 2], always: balancing, hazards: WITHOUT_STORE },
   ),
   vectors: aimed("vector searches against an exact search, while partitions split", splits, vectors),
   batches: aimed("repeated batches that share log entries, while partitions split", splits, batches),

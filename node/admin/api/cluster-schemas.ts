@@ -29,6 +29,36 @@ const stepShare = count.describe(
   "Time in measured steps, where 1 is a whole thread. It is a part of the CPU time, without sockets, replication and storage.",
 );
 
+const balancingWaitsFor = z.string().describe("Why nothing may move now; empty if moves are allowed.");
+const hotPartitions = z
+  .array(
+    z.object({
+      partition: count,
+      nodeId: z.string(),
+      cpu: count.describe("The node's CPU load, from 0 to 1."),
+      meanCpu: count.describe("The mean of all nodes."),
+    }),
+  )
+  .describe("Partitions that each keep a node busy, and would do the same to any other.");
+
+export const balancing = z.object({
+  isPaused: z.boolean(),
+  waitingFor: balancingWaitsFor,
+  hot: hotPartitions,
+  moves: z
+    .array(
+      z.object({
+        atMs: z.number().describe("Unix time at which it began."),
+        kind: z.enum(["leader", "replica"]),
+        partition: count,
+        from: z.string().describe("A node's id."),
+        to: z.string(),
+        message: z.string().describe("One sentence, with the reason."),
+      }),
+    )
+    .describe("The latest 32, oldest first."),
+});
+
 export const nodeDetails = z.object({
   version: z.string().describe("The release of Covey that it runs."),
   clusterVersions: z.object({
@@ -89,6 +119,10 @@ export const nodeDetails = z.object({
     )
     .optional()
     .describe("Up to 8, busiest first, over the last 2 to 10 seconds. Release 0.2.0 omits it."),
+  balancing: z
+    .object({ waitingFor: balancingWaitsFor, hot: hotPartitions })
+    .optional()
+    .describe("Only the node that balances the load reports it."),
   kernelBootId: z
     .string()
     .optional()
@@ -224,6 +258,10 @@ export const event = z.object({
     "splitBegun",
     "splitFinished",
     "splitCanceled",
+    "leaderMoved",
+    "replicaMoved",
+    "balancingPaused",
+    "balancingResumed",
     "majorityLost",
     "majorityRegained",
     "tableCreated",

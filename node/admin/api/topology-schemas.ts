@@ -36,6 +36,7 @@ const move = z.object({
 const partition = z.object({
   epoch: count,
   replicas: nodeIds.describe("In order of preference."),
+  leader: z.string().optional().describe("The replica that should lead, if that is not the first."),
   phase: z.enum(["stable", "learners", "joint"]),
   next: nodeIds.optional().describe("The replicas after the current move."),
   target: nodeIds.optional().describe("The replicas that the committed plan asks for."),

@@ -43,6 +43,22 @@ it("reports only the time since the previous report, which close callers share",
   }
 });
 
+it("reports and the balancer each see all of the work, whenever the other looks", () => {
+  const { clock, meter } = start([1, 0, 1_000], [2, 0, 500], [SYSTEM_PARTITION, 0, 500]);
+  clock.nowMs += 5_000;
+  expect(meter.report().replicas[0]!.stepShare).toBe(0.2);
+  clock.nowMs += 5_000;
+  expect(meter.takeLoad()).toEqual({
+    work: expect.closeTo(0.3),
+    replicas: [
+      [1, 0.2, true],
+      [2, 0.1, false],
+    ],
+  });
+  clock.nowMs += 5_000;
+  expect(meter.report().replicas[0]!.stepShare).toBe(0.2);
+});
+
 it("the metrics have a bounded number of principals, without their names", async () => {
   const { clock, scheduler, meter } = start([1, 10, 1_000]);
   const registry = new Registry();

@@ -111,7 +111,10 @@ export class RandomSchedule {
     else if (dice < 94) this.#configure(nodeId);
     else if (dice < 95) group.restart(nodeId);
     else if (dice < 97) group.isolate(...(dice < 96 ? [nodeId] : []));
-    else if (dice < 98) group.at(nodeId, (replica) => replica.handOver(this.#pick(group.ids), group.nowMs));
+    else if (dice < 98)
+      group.at(nodeId, (replica) =>
+        replica[this.#pick(["handOver", "handOverSoon"] as const)](this.#pick(group.ids), group.nowMs),
+      );
     else if (dice < 99) group.at(nodeId, (replica) => replica.sendCommitNotice());
     else if (group.inFlight.length > 0)
       group.inFlight.splice(nextInteger(this.#random, group.inFlight.length), 1);

@@ -88,6 +88,27 @@ describe("competing for leadership (R12)", () => {
     expect(group.propose("a", "x")).toBe(2);
   });
 
+  it("a leader that waits for its successor hands over as soon as that has the whole log, or else goes on", () => {
+    const group = new ReplicaGroup(THREE);
+    group.elect("a");
+    group.propose("a", "x");
+    group.isolate("b");
+    group.at("a", (replica) => replica.handOverSoon("b", group.nowMs));
+    expect(group.propose("a", "y")).toBeUndefined();
+    group.settle();
+    group.advance(501);
+    group.isolate();
+    expect(group.propose("a", "y")).toBe(3);
+    group.settle();
+    expect(group.replica("a").isOpen).toBe(true);
+    group.propose("a", "z");
+    group.at("a", (replica) => replica.handOverSoon("c", group.nowMs));
+    expect(group.kinds("a", "c")).not.toContain("takeOver");
+    group.settle();
+    expect(group.log("c")).toMatch(/^1open 1x 1y 1z \dopen$/);
+    expect(group.replica("c").isOpen).toBe(true);
+  });
+
   it("a leader whose disk hangs steps down, and the next leader keeps the entry that was in flight", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
