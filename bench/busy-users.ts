@@ -3,7 +3,7 @@
  * connections, which send the costliest conditions without a pause. A node learns who is busy from each user's first long
  * step, so each row also gives its second half alone. It takes less than two minutes.
  *
- * `node dist/bench/busy-users.js [--users 1,4,12,50] [--seconds 15] [--rate 60] [--build OTHER/dist]`
+ * `node dist/bench/busy-users.js [--users 1,4,12,50] [--seconds 12] [--rate 60] [--build OTHER/dist]`
  */
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -19,7 +19,7 @@ import { tenantOf, type Sample } from "./overload/tenant.js";
 const { values } = parseArgs({
   options: {
     users: { type: "string", default: "1,4,12,50" },
-    seconds: { type: "string", default: "15" },
+    seconds: { type: "string", default: "12" },
     rate: { type: "string", default: "60" },
     build: { type: "string" },
   },
