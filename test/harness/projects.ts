@@ -19,7 +19,7 @@ const PATTERNS = {
   slow: [
     "{database/jobs/indexes,simulator/scale,simulator/topology,simulator/workloads}/**",
     "database/{backup/read-point,vectors/memory,vectors/search}.test.ts",
-    "{bench/comparison,replication/catch-up/stand-ins,replication/requests/zones}.test.ts",
+    "{bench/comparison,cluster/balancing/closed-loop,replication/catch-up/stand-ins,replication/requests/zones}.test.ts",
     "{client/consumer,client/streams,database/operations/backups,fuzz,harness,storage/journal,storage/rocks}/**",
     "{toolkit/import,cli/local-cluster/launch,cli/restore-cluster}.test.ts",
     "client/{covey-client,docstrings,silent-addresses}.test.ts",
