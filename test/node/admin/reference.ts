@@ -48,7 +48,7 @@ Errors have the body \`{"error":{"code":"…","message":"…"}}\`. Match the cod
 | status | meaning |
 | --- | --- |
 | 400 | The request is invalid. |
-| 403 | The signature, the permission, or the [host or origin](operations.md#host-names-and-web-pages) was rejected. |
+| 403 | The signature, the permission, or the [host or origin](configuration.md#allowedhosts) was rejected. |
 | 404 | The path or table does not exist, or the node has no cluster secret. |
 | 405 | The method is wrong; see the \`Allow\` header. |
 | 409 | The topology does not allow the change. The code says why, such as \`stale\` or \`lostMajority\`. |
