@@ -74,7 +74,7 @@ try {
     }
   });
 } finally {
-  await client.close();
+  client.close();
   await nodes.remove();
   for (const group of groups.filter((one) => existsSync(one))) rmdirSync(group);
 }

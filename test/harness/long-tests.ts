@@ -66,6 +66,10 @@ export const LONG_TESTS: Readonly<Record<string, LongTest>> = {
       return [{ ...task, command: () => ["node", ...flags, "--nodes", nodes] }];
     },
   },
+  balancing: {
+    summary: "runs the balancer's planner against a model of 100 nodes, under every kind of noise and delay",
+    tasks: files("cluster/balancing/closed-loop.test.ts"),
+  },
   large: {
     summary: "counts the links of 24 real nodes and what they send, and kills one under load",
     tasks: () => each(filesMatching("long/large-cluster.test.ts"), "alone"),

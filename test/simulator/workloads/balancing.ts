@@ -4,7 +4,7 @@
  * has really served. A partition must rest after a move, nothing may move during a pause, and in the end the load must spread.
  */
 import { REST_SAMPLES } from "../../../cluster/changes/load-plan.js";
-import { nextInteger, type Random } from "../../../core/random.js";
+import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import { WorkMeter } from "../../../node/monitor/work-meter.js";
 import type { ClusterServices } from "../../../node/runtime/cluster-services.js";
 import { preferredLeaderOf, type Topology } from "../../../ring/topology.js";
@@ -17,15 +17,15 @@ import { keyIn } from "./indexes/simulated-table.js";
 const TableName = "Hot";
 const SAMPLE_MS = 200;
 const REST_MS = REST_SAMPLES * SAMPLE_MS;
-const HOT_KEYS = 3;
-const PERIOD_MS = 40;
-/** So a hot key takes a quarter of a node, half of it in measured steps. */
-const STEP_MS = 5;
+const HOT_KEYS = 2;
+const PERIOD_MS = 25;
+/** So a hot key takes a third of a node, half of it in measured steps. */
+const STEP_MS = 4;
 
 export const balancing: WorkloadKind = {
   name: "balancing",
   role: "operator",
-  partitionCount: 16,
+  partitionCount: 8,
   racesMs: 7_000,
   adjust: ({ shape, ...plan }) => ({
     ...plan,
@@ -35,7 +35,7 @@ export const balancing: WorkloadKind = {
 };
 
 class Balancing implements Workload {
-  readonly counts = { "leader moves": 0, "replica moves": 0, "moves amid faults": 0, pauses: 0, spread: 0 };
+  readonly counts = { "leader moves": 0, "replica moves": 0, pauses: 0, spread: 0 };
   readonly #run: Run;
   /** The hot keys. Reads go to one node, so that only a replica's move can relieve it. */
   #hot: { keys: readonly string[]; readsAt?: SimulatedNode } = { keys: [] };
@@ -71,7 +71,8 @@ class Balancing implements Workload {
     const { cluster, world } = run;
     await run.retry("balancing is resumed", () => this.#pause(world.random, false));
     await world.sleep(Math.max(0, ...[...this.#movedMs.values()].map((ms) => ms + REST_MS - world.nowMs)));
-    const partitions = this.#ledBy(cluster.newest, preferredLeaderOf(cluster.newest.partitions[0]!));
+    const led = cluster.newest.members.map(({ nodeId }) => this.#ledBy(cluster.newest, nodeId));
+    const partitions = led.find(({ length }) => length === HOT_KEYS) ?? [];
     const canSpread = partitions.every((id) => cluster.replicaCountOf(id) > 1);
     if (
       partitions.length < HOT_KEYS ||
@@ -136,17 +137,15 @@ class Balancing implements Workload {
   }
 
   #saw(topology: Topology): void {
-    const { world, nemesis, plan } = this.#run;
+    const { world, plan } = this.#run;
     const before = this.#newest;
     if (topology.epoch <= (before?.epoch ?? 0)) return;
     this.#newest = topology;
     const fail = (rule: string, what: string) =>
       world.fail(new InvariantViolation(rule, `${what} at epoch ${topology.epoch}`));
-    for (const { epoch, kind, partition } of topology.balancing?.moves ?? []) {
+    for (const { epoch, kind, partition, from, to } of topology.balancing?.moves ?? []) {
       if (epoch <= (before?.epoch ?? 0)) continue;
       this.counts[`${kind} moves`]++;
-      if (!nemesis.isHealed && Object.keys(nemesis.faultCounts).length > 0)
-        this.counts["moves amid faults"]++;
       if (epoch === topology.epoch && topology.balancing!.isPaused)
         fail("S35", "a move begins during a pause");
       // Clocks drift, and the last move may have been recorded well before it took effect on any node.
@@ -154,7 +153,24 @@ class Balancing implements Workload {
       if (restedMs < REST_MS / 2 && plan.hazards.length === 0)
         fail("S33", `partition ${partition} moves again after ${restedMs} ms`);
       this.#movedMs.set(partition, world.nowMs);
+      this.#ambush(kind === "replica" ? 0.6 : 0.2, [from, to]);
     }
+  }
+
+  /** Faults hold up balancing, so those at random times rarely meet a move. */
+  #ambush(share: number, nodeIds: readonly string[]): void {
+    const { cluster, nemesis, world } = this.#run;
+    const random = world.stream(
+      `ambush of move ${this.counts["leader moves"] + this.counts["replica moves"]}`,
+    );
+    if (random.next() > share) return;
+    const victimId = nodeIds[nextInteger(random, nodeIds.length)];
+    world.after(nextBetween(random, 0, 1_000), () => {
+      const victim = cluster.nodesUp.find(({ nodeId }) => nodeId === victimId);
+      if (victim === undefined || nemesis.isHealed) return;
+      nemesis.count("crashInLoadMove");
+      nemesis.crash(victim, { powerCut: random.next() < 0.5, awayMs: nextBetween(random, 50, 4_000) });
+    });
   }
 }
 

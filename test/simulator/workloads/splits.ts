@@ -104,11 +104,12 @@ class Splits implements Workload {
 
   async #start(random: Random): Promise<void> {
     const { cluster } = this.#run;
-    if (cluster.partitionCount >= PARTITIONS_MAX) return;
+    const countMax = Math.max(PARTITIONS_MAX, 2 * cluster.options.partitionCount);
+    if (cluster.partitionCount >= countMax) return;
     const outcome = await cluster
       .anyNode(random)
       ?.call(async ({ services: { admin }, topology }) =>
-        topology.partitionCount < PARTITIONS_MAX
+        topology.partitionCount < countMax
           ? await admin.startSplit(topology.epoch, () => undefined)
           : undefined,
       );
