@@ -67,7 +67,11 @@ function unevenTroubles(up: readonly Reachable[]): Trouble[] {
     if (node.details.uptimeMs < UPTIME_MS_MIN || !exceeds("cpu", isHot ? FAR_IF_HOT : FAR)) return [];
     const what = `${node.name} is far busier than the others: its CPU load is ${formatPercent(own.cpu)}, and the median is ${formatPercent(median.cpu)}.`;
     // This comes first, because Covey's own client sends its requests to the leader.
-    if (isHot) return warning(`${what} ${describeReplicas(node)}`, FIND_HOT_KEYS);
+    if (isHot)
+      return warning(
+        `${what} ${describeReplicas(node)}`,
+        `${FIND_HOT_KEYS} If several partitions stay hot on one node, "covey balancing status" says why.`,
+      );
     if (exceeds("requests"))
       return warning(
         `${what} Clients send it ${rate(own.requests)}, and the median node ${rate(median.requests)}.`,

@@ -111,9 +111,10 @@ export class Balancer {
     this.#round = undefined;
     if (driver.onDuty !== driver.self || topology.members.length === 1) return this.#wait("");
     this.#abandonCopies(topology);
+    // Every node can tell this reason itself, and it must not be reported after it has ended.
+    if (obstacleToBalancing(topology) !== undefined) return this.#wait("");
     const absent = topology.members.find(({ nodeId }) => !driver.isReachable(nodeId));
-    const obstacle = obstacleToBalancing(topology) ?? (absent && `${absent.name} is unreachable`);
-    if (obstacle !== undefined) return this.#wait(obstacle);
+    if (absent !== undefined) return this.#wait(`${absent.name} is unreachable`);
     const silent = unfinished?.topology.members.find(({ nodeId }) => !unfinished.replies.has(nodeId));
     if (silent !== undefined) this.#wait(`${silent.name} does not report its load`);
     const id = ++this.#lastRound;

@@ -45,6 +45,11 @@ export function registerTopologyMetrics(
     "Partitions of the cluster, without the system group.",
     () => driver.topology.partitionCount,
   );
+  gauge(
+    "covey_topology_balancing_paused",
+    "1 while an operator has paused the balancing of load, else 0.",
+    () => (driver.topology.balancing?.isPaused === true ? 1 : 0),
+  );
   gauge("covey_topology_splitting", "1 while a split is under way, else 0.", () =>
     driver.topology.split === undefined ? 0 : 1,
   );

@@ -6,6 +6,11 @@ const mutant = caughtBy("balancing");
 
 export const BALANCING_MUTANTS: readonly Mutant[] = [
   mutant(
+    "R12",
+    "a leader never waits for its successor",
+    patch("replication/partition/leadership.ts", "consensus.handOverSoon(preferred, nowMs);"),
+  ),
+  mutant(
     "S32",
     "leaders hand over to the first replica, whichever is preferred",
     patch("replication/maintenance.ts", "configuration.leader ?? "),

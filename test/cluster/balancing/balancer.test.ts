@@ -121,6 +121,15 @@ test.each([
   },
 );
 
+test("nothing moves during a pause, which is no longer reported once it has ended", async () => {
+  const { state, run, balancers } = start();
+  state.topology = changed(state.topology, { kind: "pauseBalancing", isPaused: true });
+  expect([await run(20), state.sent]).toEqual([[], 0]);
+  state.topology = changed(state.topology, { kind: "pauseBalancing", isPaused: false });
+  expect(balancers[0]!.status?.waitingFor).toBe("");
+  expect(await run(4)).not.toEqual([]);
+});
+
 test("nothing moves during an upgrade", async () => {
   const { run, balancers } = start(undefined, "2");
   expect([await run(20), balancers[0]!.status?.waitingFor]).toEqual([[], "the nodes run different releases"]);

@@ -27,10 +27,15 @@ export const balancing: WorkloadKind = {
   role: "operator",
   partitionCount: 8,
   racesMs: 7_000,
-  adjust: ({ shape, ...plan }) => ({
-    ...plan,
-    shape: { ...shape, settings: { ...shape.settings, handOverAfterMs: 500 } },
-  }),
+  adjust: ({ shape, ...plan }, random) => {
+    // A replica needs a node to move to. The membership workload shapes the cluster itself.
+    const hasSpares = !plan.workloads.includes("membership") && random.next() < 0.6;
+    const settings = { ...shape.settings, handOverAfterMs: 500 };
+    return {
+      ...plan,
+      shape: { ...shape, ...(hasSpares && { nodeCount: 5, replicationFactor: 3 }), settings },
+    };
+  },
   create: (run) => new Balancing(run),
 };
 
@@ -56,8 +61,8 @@ class Balancing implements Workload {
   async run(signal: AbortSignal): Promise<void> {
     const run = this.#run;
     this.#gather(run.world.stream("first hot keys"));
-    run.repeat("hot keys", 5_000, (random) => this.#gather(random));
-    run.repeat("pauses", 8_000, async (random) => {
+    run.repeat("hot keys", 8_000, (random) => this.#gather(random));
+    run.repeat("pauses", 10_000, async (random) => {
       if (await this.#pause(random, true)) this.counts.pauses++;
       this.#gather(random);
       await run.world.sleep(1_500);
@@ -118,7 +123,7 @@ class Balancing implements Workload {
     const followed = [...partitions.keys()].filter((id) => partitions[id]!.replicas.indexOf(nodeId) > 0);
     const keysOf = (ids: number[]) => ids.slice(0, HOT_KEYS).map((id) => keyIn(id, cluster));
     this.#hot =
-      readsAt !== undefined && members.length > 3 && random.next() < 0.6
+      readsAt !== undefined && members.length > 3 && random.next() < 0.8
         ? { keys: keysOf(followed), readsAt }
         : { keys: keysOf(this.#ledBy(cluster.newest, nodeId)) };
   }
