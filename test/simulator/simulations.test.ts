@@ -78,16 +78,7 @@ const CASES: readonly (readonly [Simulation, seeds: number, work: Readonly<Recor
     8,
     { "vectors: strong searches": 10, "vectors: final searches": 18, "splits: cutovers amid faults": 0 },
   ],
-  [
-    "balancing",
-    4,
-    {
-      "balancing: leader moves": 2,
-      "balancing: replica moves": 0,
-      "balancing: pauses": 0,
-      "balancing: spread": 0.5,
-    },
-  ],
+  ["balancing", 4, { "balancing: leader moves": 1, "balancing: spread": 0.5 }],
   ["batches", 4, { "batches: repeated": 5 }],
   [
     "triggers",

@@ -36,6 +36,7 @@ type CountedFault =
   | "crashInTransfer"
   | "crashInMove"
   | "crashInSplit"
+  | "crashInLoadMove"
   | "leftBehind"
   | `worker${"Kill" | "Pause" | "Cut" | "Stop"}`;
 

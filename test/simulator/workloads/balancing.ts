@@ -179,7 +179,8 @@ class Balancing implements Workload {
   }
 }
 
-function measure(node: SimulatedNode, { replication, balancer }: ClusterServices): void {
+/** Starts the node's balancer. */
+export function measure(node: SimulatedNode, { replication, balancer }: ClusterServices): void {
   const meter = new WorkMeter({
     monotonicMs: () => node.clock.monotonicMs(),
     scheduler: { takeTimeByPrincipal: () => new Map() },
