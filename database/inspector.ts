@@ -14,7 +14,7 @@ import {
 } from "./operations/permissions/item-permissions.js";
 import { targetOf } from "./operations/permissions/table-permissions.js";
 import type { ItemStats } from "./records/table-statistics-record.js";
-import { derivedDataOf } from "./tables/derived-data.js";
+import { derivedDataOf, enabledStream } from "./tables/derived-data.js";
 import { schemaOf } from "./tables/query-range.js";
 import type { TableCatalog } from "./tables/table-catalog.js";
 import { statusOf, type TableDefinition } from "./tables/table-definition.js";
@@ -69,7 +69,10 @@ export class Inspector {
 
   /** Returns the names of the tables whose streams have readers that may not follow a split (L23). */
   tablesWithUnknownReaders(): string[] {
-    return this.traffic.unknownStreamReaders.tableIds().flatMap((id) => this.table(id)?.name ?? []);
+    return this.traffic.unknownStreamReaders.tableIds().flatMap((id) => {
+      const table = this.table(id);
+      return table !== undefined && enabledStream(derivedDataOf(table)) !== undefined ? table.name : [];
+    });
   }
 
   /** Returns the item count of every table, and its size with all indexes, by table id. */

@@ -110,10 +110,7 @@ class CoveyNode implements RunningNode {
         receivers: { [MONITOR_TOPIC]: (from, bytes) => this.#monitor?.receive(from, bytes) },
         startGossip: (gossip) => this.#startGossip(gossip),
         onServices: (services) => this.#watchCluster(services),
-        onChange: () => {
-          this.#monitor?.noticeChanges();
-          this.#split?.noticeChanges();
-        },
+        onChange: () => this.#monitor?.noticeChanges(),
         finishRequests: (shouldAbandon) => this.#endpoints.drain(shouldAbandon),
         onFatal: (error) => this.#exit(error),
       },
@@ -270,7 +267,7 @@ class CoveyNode implements RunningNode {
       bytes: config.diskReserveBytes,
       usage: () => diskUsage(directory.path),
       largestReplicaBytes: async () => Math.max(0, ...(await replicaSizes(services))),
-      onChange: (isFull) => services.announceDisk(isFull),
+      onChange: (levels) => services.announceDisk(levels),
     });
   }
 

@@ -133,6 +133,7 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
       transport,
       settings,
       continueTrace,
+      isDiskFull: options.isDiskFull,
       agreedTime: new AgreedTime(self, clock),
       barriers: new BarrierExchange({
         boot,

@@ -95,6 +95,7 @@ const documentSchema = z.object({
   split: z
     .object({ id: epochSchema, count: z.int().max(PARTITIONS_MAX), openTo: z.int(), isCanceled: z.boolean() })
     .optional(),
+  splitCanceledAtMs: z.int().min(0).optional(),
   /** For each partition, the position of its preferred leader among its replicas. Absent if all are 0. */
   leaders: list(z.int().min(0), 0, TOPOLOGY_LIMITS.partitions).default([]),
   balancing: z
@@ -131,6 +132,7 @@ export function encodeTopology(topology: Topology): Uint8Array {
     fenced,
     ...(topology.cutoverTimes.length > 0 && { sealTimes: topology.cutoverTimes }),
     split: topology.split,
+    splitCanceledAtMs: topology.splitCanceledAtMs,
     ...(leaders.some((position) => position !== 0) && { leaders }),
     ...(balancing !== undefined && {
       balancing: { isPaused: balancing.isPaused, copying: balancing.copying, planEpoch: balancing.planEpoch },
@@ -162,7 +164,7 @@ export function decodeTopology(bytes: Uint8Array): Topology {
   const document = parseDocument(documentSchema, bytes, BYTES_MAX);
   const { clusterId, epoch, replicationFactor, members, voters, votersEpoch, lineage, fenced, partitions } =
     document;
-  const { sealTimes: cutoverTimes, split, leaders, balancing, loadMoves } = document;
+  const { sealTimes: cutoverTimes, split, splitCanceledAtMs, leaders, balancing, loadMoves } = document;
   const foundingCount = partitions.length - cutoverTimes.length;
   if (!Number.isInteger(Math.log2(foundingCount)))
     throw new FormatError("partitions", "the number of partitions is not a power of two");
@@ -186,6 +188,7 @@ export function decodeTopology(bytes: Uint8Array): Topology {
     foundingCount,
     cutoverTimes,
     ...(split !== undefined && { split }),
+    ...(splitCanceledAtMs !== undefined && { splitCanceledAtMs }),
     ...(balancing !== undefined && { balancing: { ...balancing, moves: loadMoves } }),
     replicationFactor,
     members,

@@ -136,6 +136,8 @@ export interface Topology {
   /** For each child, in order, the Unix time of its cutover in milliseconds. The times ascend strictly (L21). */
   readonly cutoverTimes: readonly number[];
   readonly split?: Split | undefined;
+  /** The Unix time in milliseconds at which the last split was canceled by an operator, or for lack of progress (L23). Version 4. */
+  readonly splitCanceledAtMs?: number | undefined;
   readonly balancing?: Balancing | undefined;
   readonly replicationFactor: number;
   readonly members: readonly TopologyMember[];

@@ -64,6 +64,7 @@ export class ShardReader {
       const input = {
         streamArn,
         shardIds: [shardId],
+        followsSplits: true,
         positions,
         fromLatest: fromLatest && !isTrimmed,
         signal,

@@ -38,6 +38,7 @@ export async function* followStream(
         positions: [...positions].map(([shardId, position]) => ({ shardId, position })),
         fromLatest: input.fromLatest ?? false,
         shardIds: [...(input.shardIds ?? [])],
+        followsSplits: input.followsSplits ?? false,
       };
       for await (const message of connection.callStream(followStreamMethod, request, signal)) {
         const page = pageOf(message);

@@ -120,6 +120,8 @@ export interface FollowStreamInput {
   readonly fromLatest?: boolean;
   /** Defaults to all shards, also those that later splits open. A parent's records come before its children's. */
   readonly shardIds?: readonly string[];
+  /** With `shardIds`: set it if you go on with a shard's children when it ends. Otherwise the cluster does not split by itself. */
+  readonly followsSplits?: boolean;
   /** Stops the iteration, even while it is waiting for records. */
   readonly signal?: AbortSignal;
 }

@@ -140,7 +140,7 @@ export const WAITING_FOR_COPY = "waiting for the copy to";
 /** Returns the next step of a move in progress, or the reason it is waiting. */
 function stepUnderWay(
   move: Move,
-  { persisted, matched, opened, reachable }: MoveObservation,
+  { persisted, matched, opened, reachable, full }: MoveObservation,
 ): PartitionChange | string {
   const { partition, configuration } = move;
   const { epoch, next = [], target, phase } = configuration;
@@ -148,6 +148,8 @@ function stepUnderWay(
   if (!isSettled(move, persisted)) return `waiting for a majority to store epoch ${epoch} (${phase})`;
   if (phase === "learners") {
     const behind = addedNodes(configuration).filter((nodeId) => matched.get(partition)?.has(nodeId) !== true);
+    const crowded = behind.find((nodeId) => full?.has(nodeId));
+    if (crowded !== undefined) return `the disk of ${crowded} is almost full`;
     if (behind.length > 0) return `${WAITING_FOR_COPY} ${behind.join(", ")}`;
     // Nodes may have failed during the copy, and from here on every write needs a majority of the new replicas too.
     const absent = next.filter((nodeId) => !reachable.has(nodeId));

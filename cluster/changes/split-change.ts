@@ -4,6 +4,7 @@
  */
 import type { PartitionId } from "../../core/ids.js";
 import { PARTITIONS_MAX, parentOf } from "../../core/partition-map.js";
+import { CLUSTER_VERSION_4 } from "../../core/version.js";
 import type { Topology } from "../../ring/topology.js";
 import { refused, type Refused } from "./refusal.js";
 
@@ -14,7 +15,8 @@ export type SplitChange =
   | { readonly kind: "openSplits"; readonly openTo: number }
   /** Adds the next child, after its parent's log has cut over. */
   | { readonly kind: "recordCutover"; readonly child: PartitionId; readonly cutoverAtMs: number }
-  | { readonly kind: "cancelSplit" }
+  /** `atMs` is the Unix time from which automatic splits rest. */
+  | { readonly kind: "cancelSplit"; readonly atMs?: number }
   /** Ends the split. Every open partition's log must have canceled it. */
   | { readonly kind: "endSplit" };
 
@@ -38,7 +40,8 @@ export function changeBySplit(topology: Topology, change: SplitChange): Topology
         return refused("stale", `partition ${change.child} is not the next child`);
       return withChild(topology, change.cutoverAtMs);
     case "cancelSplit":
-      return canceled(topology);
+      if (change.atMs === undefined || topology.clusterVersion < CLUSTER_VERSION_4) return canceled(topology);
+      return { ...canceled(topology), splitCanceledAtMs: Math.round(change.atMs) };
     case "endSplit":
       return without;
   }
@@ -59,7 +62,8 @@ function start(topology: Topology): Topology | Refused {
   const isMoving = partitions.some(({ phase, target }) => phase !== "stable" || target !== undefined);
   if (isMoving || members.some(({ state }) => state === "leaving"))
     return refused("wrongState", "partitions are moving: wait until they have arrived");
-  return { ...topology, split: { id: epoch + 1, count, openTo: partitionCount, isCanceled: false } };
+  const { splitCanceledAtMs: _former, ...rest } = topology;
+  return { ...rest, split: { id: epoch + 1, count, openTo: partitionCount, isCanceled: false } };
 }
 
 /**

@@ -19,6 +19,8 @@ export interface ClusterSize {
   /** The sizes of some partitions, in bytes. */
   readonly sizes: readonly number[];
   readonly sinceSplitMs: number;
+  /** Whether the last split was canceled, not just interrupted by a move. */
+  readonly wasCanceled: boolean;
 }
 
 export interface NodeReport {
@@ -46,9 +48,12 @@ export function reasonToSplit({
   partitionCount,
   sizes,
   sinceSplitMs,
+  wasCanceled,
 }: ClusterSize): string | undefined {
   if (needsSplit(nodeCount, partitionCount))
     return `The number of partitions, ${partitionCount}, is too low for ${nodeCount} nodes to share the load evenly.`;
+  if (!wasCanceled && !Number.isInteger(Math.log2(partitionCount)))
+    return "The last split was interrupted, so some partitions are twice as large as the others.";
   // Most must be large. A split does not shrink a partition that one partition key fills.
   const large = sizes.filter((bytes) => bytes > PARTITION_BYTES_MAX);
   if (2 * large.length > sizes.length && partitionCount < PARTITIONS_MAX && sinceSplitMs > SIZES_SETTLE_MS)

@@ -104,7 +104,7 @@ export class Splits {
         { waitingFor: this.#waitingFor },
         "split canceled, because it has made no progress for an hour",
       );
-      return await this.#commit(topology, { kind: "cancelSplit" });
+      return await this.#commit(topology, { kind: "cancelSplit", atMs: clock.wallMs() });
     }
     const { grow, commands, change, waitingFor } = scheduleSplit(topology, split, reports);
     this.#waitingFor = waitingFor;

@@ -163,7 +163,9 @@ export class TopologyAdmin {
   /** Lets no further partition split. Does nothing if there is no split. Throws the same errors as `commit`. */
   async cancelSplit(): Promise<ChangeOutcome> {
     await this.#driver.writer.refresh();
-    return this.#change(({ split }) => (split?.isCanceled === false ? [{ kind: "cancelSplit" }] : []));
+    return this.#change(({ split }) =>
+      split?.isCanceled === false ? [{ kind: "cancelSplit", atMs: this.#driver.wallMs }] : [],
+    );
   }
 
   /** Pauses or resumes the balancing of load. Does nothing if it is so already. Throws the same errors as `commit`. */

@@ -181,6 +181,10 @@ export class TopologyDriver {
     return this.#options.self;
   }
 
+  get wallMs(): number {
+    return this.#options.clock.wallMs();
+  }
+
   get topology(): Topology {
     return this.#applier.topology;
   }

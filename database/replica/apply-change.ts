@@ -148,8 +148,11 @@ export function applyChange(change: ItemChange, inputs: ChangeInputs): AppliedCh
     }
   }
 
-  if (!role.isDecided && after !== undefined && sizeOf(after) >= sizeOf(before))
-    services.diskBound.check(table, itemKey, effects);
+  if (!role.isDecided) {
+    if (after !== undefined) services.diskBound.check(table, itemKey, effects);
+    else if (derived?.fed.stream !== undefined || table.derived?.archive !== undefined)
+      services.diskBound.checkRecordedDelete(itemKey);
+  }
 
   const adopted = derived?.adopts && withDerivedList(statistics, derived.adopts);
   const deletedAt = after === undefined ? context.position.index : undefined;

@@ -29,6 +29,7 @@ const AGE_SECONDS_MAX = 2 ** 31;
 const FLAG_FORMATTED = 1;
 const FLAG_DRAINING = 2;
 const FLAG_DISK_FULL = 4;
+const FLAG_DISK_CRITICAL = 8;
 
 /** Tags for encoding a `host:port` address. Most addresses have the same host as the gossip address. */
 const ADDRESS_NONE = 0;
@@ -69,7 +70,8 @@ export function encodeRecord(record: MemberRecord, key?: NodeKey): Uint8Array {
   writer.varint(
     (status.formatted ? FLAG_FORMATTED : 0) |
       (status.draining ? FLAG_DRAINING : 0) |
-      (status.diskFull ? FLAG_DISK_FULL : 0),
+      (status.diskFull ? FLAG_DISK_FULL : 0) |
+      (status.diskCritical ? FLAG_DISK_CRITICAL : 0),
   );
   writer.id(status.clusterId);
   writer.varint(status.epoch);
@@ -112,6 +114,7 @@ function decodeRecord(bytes: Uint8Array): MemberRecord {
     expect: reader.varint(0xffff),
     draining: (flags & FLAG_DRAINING) !== 0,
     diskFull: (flags & FLAG_DISK_FULL) !== 0,
+    diskCritical: (flags & FLAG_DISK_CRITICAL) !== 0,
   };
   const grpcAddress = readAddress(reader, host);
   const httpAddress = readAddress(reader, host);

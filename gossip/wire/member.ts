@@ -40,6 +40,8 @@ export interface MemberStatus {
   readonly draining: boolean;
   /** The node's disk is almost full, so its partitions take no more data (S31). Release 0.2 passes it on, and ignores it. */
   readonly diskFull: boolean;
+  /** Most of the reserve is gone too, so not even a delete may leave a record. */
+  readonly diskCritical: boolean;
 }
 
 /**
@@ -98,6 +100,7 @@ export const STATUS_NONE: MemberStatus = Object.freeze({
   expect: 0,
   draining: false,
   diskFull: false,
+  diskCritical: false,
 });
 
 /** In ascending order of precedence within one incarnation. */

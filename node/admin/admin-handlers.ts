@@ -17,6 +17,7 @@ import type { SecretLoader } from "../security/secret-loader.js";
 import { HttpError } from "./admin-errors.js";
 import { LIVE, type ParsedInput, type RouteName, type RouteOutput } from "./api/routes.js";
 import { globalHandlers } from "./global-handlers.js";
+import { roomWarnings } from "./room-warnings.js";
 import { drainSafely } from "./safe-drain.js";
 
 const RESEAL_STEP_MS = 1_000;
@@ -140,7 +141,9 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     plan: async (change) => {
       const plan = await topology().plan(change);
       if (plan.kind === "refused") throw conflict(plan);
-      const { planId, basedOn, changes, summary, warnings, targets, bytes, moves } = plan;
+      const { planId, basedOn, changes, summary, targets, bytes, moves } = plan;
+      const reports = bytes === 0 ? [] : (await monitor().nodes()).nodes;
+      const warnings = [...plan.warnings, ...roomWarnings(moves, reports)];
       return { planId, basedOn, changes, summary, warnings, partitions: targets.length, bytes, moves };
     },
     commit: async ({ planId, basedOn, ...change }) =>

@@ -49,9 +49,6 @@ export class AutomaticSplit {
   readonly #sizes: () => Promise<readonly number[]>;
   /** Since when nothing has stood against a split of a cluster with so many members. */
   #clear: { readonly sinceMs: number; readonly members: number } | undefined;
-  /** The split under way, and the number of members when it began. */
-  #seen: { readonly count: number; readonly members: number } | undefined;
-  #restUntilMs = -Infinity;
 
   constructor(options: AutomaticSplitOptions) {
     this.#options = options;
@@ -67,19 +64,7 @@ export class AutomaticSplit {
         else fail(err);
       }),
     );
-    this.noticeChanges();
     return clock.every(times.pollMs, () => void poll());
-  }
-
-  /** Call it with every new topology. */
-  noticeChanges(): void {
-    const { clock, times, topology } = this.#options;
-    const { split, members, partitionCount } = topology();
-    if (split !== undefined) this.#seen ??= { count: split.count, members: members.length };
-    if (split !== undefined || this.#seen === undefined) return;
-    if (partitionCount < this.#seen.count && members.length === this.#seen.members)
-      this.#restUntilMs = clock.monotonicMs() + times.restMs;
-    this.#seen = undefined;
   }
 
   /** Resolves to sentences for an operator if the cluster needs a split that has not begun. */
@@ -114,6 +99,7 @@ export class AutomaticSplit {
     const reason = reasonToSplit({
       nodeCount: stayingMembers(topology).length,
       partitionCount: topology.partitionCount,
+      wasCanceled: topology.splitCanceledAtMs !== undefined,
       sizes: await this.#sizes(),
       sinceSplitMs: clock.wallMs() - (topology.cutoverTimes.at(-1) ?? -Infinity),
     });
@@ -121,7 +107,7 @@ export class AutomaticSplit {
     // Nodes of older releases do not report the readers of streams.
     if (topology.clusterVersion < CLUSTER_VERSION_4)
       return { reason, objection: 'Finish the upgrade, or run "covey split".' };
-    if (clock.monotonicMs() < this.#restUntilMs)
+    if (Math.abs(clock.wallMs() - (topology.splitCanceledAtMs ?? Infinity)) < times.restMs)
       return {
         reason,
         objection: 'The last split was canceled, so the cluster waits an hour, unless you run "covey split".',

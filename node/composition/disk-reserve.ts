@@ -1,6 +1,7 @@
 /** Watches whether the free space of this node's disk has fallen into its reserve (S31). */
 import { singleFlight } from "../../core/async/single-flight.js";
 import type { Clock } from "../../core/clock.js";
+import type { DiskLevel } from "../../database/replica/disk-bound.js";
 import type { Logger } from "../logging.js";
 import type { DiskUsage } from "./node-load.js";
 
@@ -10,8 +11,10 @@ const MEASURE_MS = 30_000;
 const DISK_SHARE_MAX = 0.25;
 /** So that writes do not stop and resume with every compaction. */
 const RESUME_FACTOR = 1.25;
-/** If less of the reserve is left at once, something else has filled the disk. The node will stop, and the others can go on. */
-const HOPELESS_SHARE = 1 / 16;
+/** Below this share of the reserve, even deletes must leave no record. */
+const CRITICAL_SHARE = 1 / 3;
+/** If less is left at once, something else has filled the disk. The node will stop, and the others can go on. */
+const HOPELESS_BYTES = 8 * 1024 * 1024;
 
 export interface DiskReserveOptions {
   readonly clock: Pick<Clock, "every" | "monotonicMs">;
@@ -20,12 +23,13 @@ export interface DiskReserveOptions {
   readonly bytes: number;
   readonly usage: () => Promise<DiskUsage>;
   readonly largestReplicaBytes: () => Promise<number>;
-  readonly onChange: (isFull: boolean) => void;
+  readonly onChange: (levels: Readonly<Record<DiskLevel, boolean>>) => void;
 }
 
 export class DiskReserve {
   readonly #options: DiskReserveOptions;
   #isFull = false;
+  #isCritical = false;
   #isStopped = false;
   #largest = { bytes: 0, atMs: -Infinity };
   /** Never rejects. A stalled disk holds up one check, and no more are started. */
@@ -65,15 +69,15 @@ export class DiskReserve {
         : Math.min(reserveMax, bytes + (await this.#compactionBytes()));
     const resumeBytes = Math.round(reserveBytes * RESUME_FACTOR);
     const isFull = freeBytes < reserveBytes * factor;
-    if (isFull === this.#isFull || freeBytes < reserveBytes * HOPELESS_SHARE || this.#isStopped) return;
-    this.#isFull = isFull;
+    const isCritical = freeBytes < reserveBytes * CRITICAL_SHARE * (this.#isCritical ? RESUME_FACTOR : 1);
+    if ((isFull === this.#isFull && isCritical === this.#isCritical) || this.#isStopped) return;
+    if (!this.#isFull && freeBytes < HOPELESS_BYTES) return;
+    [this.#isFull, this.#isCritical] = [isFull, isCritical];
+    const refused = isCritical ? "writes, and deletes that leave a record," : "writes other than deletes";
     if (isFull)
-      logger.error(
-        { freeBytes, resumeBytes },
-        "the disk is almost full, so writes that add data are refused",
-      );
+      logger.error({ freeBytes, resumeBytes }, `the disk is almost full, so ${refused} are refused`);
     else logger.info({ freeBytes }, "the disk has room again, so writes resume");
-    onChange(isFull);
+    onChange({ diskFull: isFull, diskCritical: isCritical });
   }
 
   /** The room that `Reclaimer` asks for before it compacts a partition. */

@@ -281,7 +281,11 @@ class Follower {
     const idle = this.#idleFromNow(shard);
     shard.idle = undefined;
     try {
-      const body = await this.#run("GetRecords", { ShardIterator: shard.iterator, CoveyFollowsSplits: true });
+      const { followsSplits, shardIds } = this.#call.request;
+      const body = await this.#run("GetRecords", {
+        ShardIterator: shard.iterator,
+        CoveyFollowsSplits: followsSplits === true || !shardIds?.length,
+      });
       if (this.#isStopped) return undefined;
       this.#heldBytes += holdResponse(responses.of(this.#owner), body.length, "GetRecords");
       const { Records, NextShardIterator } = JSON.parse(Buffer.from(body).toString("utf8")) as {

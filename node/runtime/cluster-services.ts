@@ -27,6 +27,7 @@ import { nextLostNumbers } from "../../database/tables/lost-numbers.js";
 import { TableCatalog, type TableLookup } from "../../database/tables/table-catalog.js";
 import type { TableMeter } from "../../database/tables/table-meter.js";
 import { VectorCache } from "../../database/vectors/vector-cache.js";
+import type { DiskLevel } from "../../database/replica/disk-bound.js";
 import type { GossipDriver } from "../../gossip/gossip-driver.js";
 import { isLive } from "../../gossip/wire/member.js";
 import { REPEATABLE, type PartitionRouter } from "../../replication/partitions.js";
@@ -281,8 +282,8 @@ export class ClusterServices {
   }
 
   /** Tells the leaders of this node's partitions whether to refuse growth (S31). */
-  announceDisk(diskFull: boolean): void {
-    this.#options.gossip.updateSelf({ status: { diskFull } });
+  announceDisk(status: Readonly<Record<DiskLevel, boolean>>): void {
+    this.#options.gossip.updateSelf({ status });
   }
 
   /** Undoes `resign`. */
@@ -486,9 +487,10 @@ export class ClusterServices {
           delivery: (partition, itemKeys) => this.database.jobs.feed.delivery(partition, itemKeys),
           drain: (partition) => this.database.jobs.feed.drain(partition),
         },
-        fullNodeOf: (token) =>
+        fullNodeOf: (token, level) =>
           this.members.fullAmong(
             votersOf(this.replication.configurationOf(this.replication.current.map.of(token))),
+            level,
           ),
         replicaOf: (partition) => this.replication.localPartition(partition),
         expiryLeadMs: () => this.expiryLeadMs,
@@ -496,6 +498,7 @@ export class ClusterServices {
       }),
       systemMachine: new SystemMachine(),
       configurations: configurationsOf(topology),
+      isDiskFull: () => this.members.fullAmong([directory.nodeId]) !== undefined,
       hasRoomForTwin: async (bytes) => (await platform.freeDiskBytes()) >= roomForTwins(bytes),
       neighbors: this.#options.neighbors,
       ring: this.members,

@@ -1,6 +1,7 @@
 /** What a node knows of the other members, from gossip, its links and the topology. */
 import type { Clock } from "../../core/clock.js";
 import type { NodeId, PartitionId } from "../../core/ids.js";
+import type { DiskLevel } from "../../database/replica/disk-bound.js";
 import type { GossipDriver } from "../../gossip/gossip-driver.js";
 import { isLive, type Member } from "../../gossip/wire/member.js";
 import type { RingView } from "../../replication/catch-up/stand-ins.js";
@@ -69,10 +70,10 @@ export class MemberView implements RingView {
   }
 
   /** Returns the name of one of these nodes whose disk is almost full. One that is down takes no writes, so it does not count. */
-  fullAmong(nodeIds: readonly NodeId[]): string | undefined {
+  fullAmong(nodeIds: readonly NodeId[], level: DiskLevel = "diskFull"): string | undefined {
     for (const nodeId of nodeIds) {
       const member = this.#options.gossip.member(nodeId);
-      if (member?.status.diskFull === true && member.state === "alive") return member.name;
+      if (member?.status[level] === true && member.state === "alive") return member.name;
     }
     return undefined;
   }

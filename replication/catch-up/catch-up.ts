@@ -6,7 +6,7 @@
  * the work yields to clients unless they depend on it (S25).
  */
 import { compareBallots } from "../../core/ballot.js";
-import type { LogIndex, NodeId } from "../../core/ids.js";
+import { SYSTEM_PARTITION, type LogIndex, type NodeId } from "../../core/ids.js";
 import { reached } from "../../core/reached.js";
 import type {
   CatchUpRequest,
@@ -367,7 +367,7 @@ export class CatchUp {
   #askTransfer(peer: NodeId, nowMs: number): void {
     const { self, catchUpSlots, yieldingSlots } = this.#context;
     const slots = isUrgent(this.#context, this.#replica, self) ? catchUpSlots : yieldingSlots;
-    if (!slots.take()) return;
+    if (this.#lacksRoom || !slots.take()) return;
     const transferId = this.#context.newTransferId();
     this.#asked = { peer, atMs: nowMs, slots, transferId };
     this.receiver.restart();
@@ -398,6 +398,7 @@ export class CatchUp {
     if (this.#closed) return;
     const nowMs = this.#context.clock.monotonicMs();
     if (!isComplete) {
+      if (this.#lacksRoom) return this.#finishAsking();
       asked.atMs = nowMs;
       return this.#requestChunk(from, chunk.transferId);
     }
@@ -422,6 +423,13 @@ export class CatchUp {
       promised,
       nextIndex: lastIndex + 1,
     });
+  }
+
+  /** A learner's copy adds to the disk (S31). A voter's replaces what it has, and the system group is small. */
+  get #lacksRoom(): boolean {
+    const { self, isDiskFull } = this.#context;
+    const { configuration, partition } = this.#replica.consensus;
+    return isDiskFull?.() === true && partition !== SYSTEM_PARTITION && !isVoter(configuration, self);
   }
 
   get #closed(): boolean {

@@ -29,6 +29,8 @@ export interface NodeParts {
   readonly scheduler: Scheduler;
   readonly transport: Transport;
   readonly settings: ReplicationSettings;
+  /** Whether this node's disk is in its reserve (S31). If omitted, it never is. */
+  readonly isDiskFull?: (() => boolean) | undefined;
   /** If omitted, nothing is traced. */
   readonly continueTrace?: ContinueTrace | undefined;
 }

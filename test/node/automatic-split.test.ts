@@ -24,7 +24,6 @@ function clusterOf(partitionCount: number) {
     starts: 0,
     change(...changes: Parameters<typeof changed>[1][]) {
       cluster.topology = changed(cluster.topology, ...changes);
-      split.noticeChanges();
     },
     advice: () => split.advice(),
     async run(durationMs: number) {
@@ -122,12 +121,23 @@ it("splits despite an unknown reader only if all nodes have the policy always", 
 it("waits an hour after a split was canceled, unless a node that joined has canceled it", async () => {
   const cluster = clusterOf(8);
   await cluster.run(2 * MINUTE_MS);
-  cluster.change({ kind: "cancelSplit" }, { kind: "endSplit" });
+  cluster.change({ kind: "cancelSplit", atMs: cluster.clock.nowMs }, { kind: "endSplit" });
   expect(await cluster.advice()).toContain("waits an hour");
-  expect(await cluster.run(60 * MINUTE_MS)).toBe(1);
-  expect(await cluster.run(2 * MINUTE_MS)).toBe(2);
+  expect(await cluster.run(59 * MINUTE_MS)).toBe(1);
+  expect(await cluster.run(3 * MINUTE_MS)).toBe(2);
   cluster.change({ kind: "join", member: describeMember("d") }, { kind: "endSplit" });
   expect(await cluster.run(2 * MINUTE_MS)).toBe(3);
+});
+
+it.each([
+  ["finishes a split that a move has interrupted", undefined, 1],
+  ["leaves a split unfinished that an operator has canceled", 0, 0],
+])("%s, once there are enough partitions", async (_, atMs, starts) => {
+  const cluster = clusterOf(8);
+  cluster.change({ kind: "startSplit" }, { kind: "openSplits", openTo: 9 });
+  cluster.change({ kind: "recordCutover", child: 8, cutoverAtMs: 1 });
+  cluster.change({ kind: "cancelSplit", atMs }, { kind: "endSplit" });
+  expect(await cluster.run(2 * MINUTE_MS)).toBe(starts);
 });
 
 it("splits if most partitions are large, but not for one, and not within a day of the last split", async () => {

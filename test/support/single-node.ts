@@ -35,6 +35,7 @@ import type { RequestContext } from "../../database/database.js";
 import type { FeedDriver } from "../../database/jobs/feed/feed-driver.js";
 import type { JobContext } from "../../database/jobs/runner/job.js";
 import type { JobRunner } from "../../database/jobs/runner/job-runner.js";
+import type { FullNodeOf } from "../../database/replica/disk-bound.js";
 import { createMachine } from "../../database/machine.js";
 import type { DatabaseConfig } from "../../database/database-config.js";
 import { mayBeCached } from "../../database/tables/cache-tag.js";
@@ -65,7 +66,7 @@ export class SingleNode {
   /** Finds out who started a job. */
   principalOf: NonNullable<DatabaseDependencies["principalOf"]> = () => undefined;
   backlogBytesMax = Infinity;
-  fullNodeOf: (token: number) => string | undefined = () => undefined;
+  fullNodeOf: FullNodeOf = () => undefined;
   /** The epoch of the last unsafe recovery. */
   lastRecovery = 0;
   clusterVersion = CLUSTER_VERSIONS.max;
@@ -137,7 +138,7 @@ export class SingleNode {
       onItem: (table, itemKey, image) => this.database.jobs.dictionaries.notice(table, itemKey, image),
       clock: this.clock,
       tables: this.tables,
-      fullNodeOf: (token) => this.fullNodeOf(token),
+      fullNodeOf: (token, level) => this.fullNodeOf(token, level),
       outboxes: {
         fullness: (itemToken, rowToken) => this.feeding.fullness(itemToken, rowToken),
         delivery: (partition, itemKeys) => this.feeding.delivery(partition, itemKeys),

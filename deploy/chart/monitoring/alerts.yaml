@@ -159,7 +159,7 @@ groups:
           severity: critical
         annotations:
           summary: Writes are refused because the disk of {{ $labels.instance }} is almost full
-          description: "In the partitions of {{ $labels.instance }}, items can only be read, deleted or made smaller."
+          description: "In the partitions of {{ $labels.instance }}, items can only be read or deleted."
           runbook_url: docs/runbooks/CoveyDiskFilling.md
       - alert: CoveyCompactionBehind
         expr: covey_store_writes_slowed > 0

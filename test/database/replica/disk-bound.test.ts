@@ -18,10 +18,10 @@ beforeEach(async () => {
   node = new SingleNode();
   await createTable(node, TableName, "pk:S");
   await node.run("PutItem", put("old"));
-  node.fullNodeOf = () => "b";
+  node.fullNodeOf = (_, level) => (level === "diskFull" ? "b" : undefined);
 });
 
-it("refuses every write that does not free space, and accepts it once there is room", async () => {
+it("refuses every write but a delete, and accepts it once there is room", async () => {
   const update = {
     TableName,
     Key: key("old"),
@@ -32,6 +32,7 @@ it("refuses every write that does not free space, and accepts it once there is r
   const writes = [
     ["PutItem", put("new")],
     ["PutItem", put("old", "same")],
+    ["PutItem", put("old", "two")],
     ["UpdateItem", update],
     ["BatchWriteItem", batch],
     ["ExecuteStatement", { Statement: "INSERT INTO Things VALUE {'pk': 'inserted'}" }],
@@ -50,15 +51,16 @@ it("refuses every write that does not free space, and accepts it once there is r
   expect((await node.run("Scan", { TableName })).Count).toBe(8);
 });
 
-it("lets items shrink and go", async () => {
-  await node.run("PutItem", put("old", "two"));
-  await node.run("UpdateItem", {
-    TableName,
-    Key: key("old"),
-    UpdateExpression: "REMOVE #t",
-    ExpressionAttributeNames: { "#t": "text" },
-  });
-  expect((await node.run("Scan", { TableName })).Items).toEqual([key("old")]);
+it("lets items go, but not into a stream once most of the reserve is gone", async () => {
+  node.fullNodeOf = () => undefined;
+  const StreamSpecification = { StreamEnabled: true, StreamViewType: "OLD_IMAGE" };
+  await createTable(node, "Streamed", "pk:S", { request: { StreamSpecification } });
+  for (const pk of ["a", "b"]) await node.run("PutItem", { TableName: "Streamed", Item: item(pk) });
+  node.fullNodeOf = (_, level) => (level === "diskFull" ? "b" : undefined);
+  await node.run("DeleteItem", { TableName: "Streamed", Key: key("a") });
+  node.fullNodeOf = () => "b";
+  expect(await node.error("DeleteItem", { TableName: "Streamed", Key: key("b") })).toMatchObject(REFUSED);
+  expect((await node.run("Scan", { TableName: "Streamed" })).Items).toEqual([item("b")]);
   await node.run("DeleteItem", { TableName, Key: key("old") });
   expect((await node.run("Scan", { TableName })).Count).toBe(0);
 });

@@ -2,7 +2,10 @@
  * Goal: clients cannot fill a cluster's disks. No node exits, reads never fail, and writes resume after a DeleteTable (S31).
  * Method: write items that do not compress to three small file systems, and keep trying after the first refusal.
  */
+import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
+import { rmSync, statfsSync } from "node:fs";
+import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import {
   DeleteItemCommand,
@@ -13,6 +16,7 @@ import {
 import { describe, expect, it, onTestFinished } from "vitest";
 import { needs } from "../../harness/requirements.js";
 import { createMessageTable, putBySdk, sdkClient } from "../support/message-table.js";
+import { ask, untilAtRest } from "../support/topology-admin.js";
 import { useNodes } from "../support/use-nodes.js";
 import { WAIT_MS } from "../support/waiting.js";
 import { useLoopDisks } from "./use-disks.js";
@@ -57,5 +61,37 @@ describe("disks that clients fill", needs("loop disks"), () => {
       .poll(() => putBySdk(clients[0]!, "kept")("again"), { timeout: WAIT_MS, interval: 500 })
       .toBeDefined();
     for (const i of clients.keys()) expect(nodes().log(i)).not.toContain('"level":"fatal"');
+  });
+});
+
+describe("a node that joins with too small a disk", needs("loop disks"), () => {
+  const disks = useLoopDisks({ mebibytes: 512 });
+  const nodes = useNodes({
+    count: 2,
+    initialMembers: 1,
+    // The move begins with the join, before any node knows of the disk.
+    environment: { COVEY_PARTITIONS: "1", COVEY_BALLAST_SIZE: "0" },
+    disk: (i) => disks()[i]!.path,
+  });
+
+  it("copies nothing until it has room, and says why", async () => {
+    const client = sdkClient(nodes().http[0]!);
+    onTestFinished(() => client.destroy());
+    await createMessageTable(nodes().http[0]!, "large");
+    for (let i = 0; i < 150; i++) {
+      const Item = { id: { S: `${i}` }, noise: { B: randomBytes(350_000) } };
+      await client.send(new PutItemCommand({ TableName: "large", Item }));
+    }
+    const { bavail, bsize } = statfsSync(disks()[1]!.path);
+    execFileSync("fallocate", ["-l", `${bavail * bsize - 45e6}`, join(disks()[1]!.path, "filler")]);
+    await nodes().restart(1);
+    const waiting = async () =>
+      JSON.stringify((await ask<{ waiting: unknown }>(nodes().admin[0]!, "/topology")).waiting);
+    await expect.poll(waiting, { timeout: WAIT_MS }).toContain("the disk of node-2 is almost full");
+    await putBySdk(client, "large")("still");
+    expect(nodes().log(1)).not.toContain('"level":"fatal"');
+
+    rmSync(join(disks()[1]!.path, "filler"));
+    await untilAtRest(nodes().admin, ["node-1", "node-2"]);
   });
 });

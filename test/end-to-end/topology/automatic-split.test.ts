@@ -1,10 +1,11 @@
 /**
  * Goal: real nodes double their partitions by themselves, but not under a reader that may not follow new shards.
- * Method: two nodes have enough partitions. Covey's own readers follow one stream, and an AWS SDK reads another. Then a third node joins.
+ * Method: two nodes have enough partitions. Covey's own readers follow one stream, and others are read by an AWS SDK and shard by shard. Then a third node joins.
  */
 import { DynamoDB } from "@aws-sdk/client-dynamodb";
 import { DynamoDBStreams } from "@aws-sdk/client-dynamodb-streams";
 import { expect, it, onTestFinished } from "vitest";
+import { CoveyClient } from "../../../client/index.js";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { MAIN } from "../../support/local-nodes.js";
 import { Receiver } from "../../support/receiver.js";
@@ -46,18 +47,34 @@ it("asks while an unknown program reads a stream, and splits by itself under a s
   await untilRead("before");
   const StreamArn = TableDescription!.LatestStreamArn!;
   const { ShardId } = (await streams.describeStream({ StreamArn })).StreamDescription!.Shards![0]!;
-  await streams.getRecords(
-    await streams.getShardIterator({ StreamArn, ShardId, ShardIteratorType: "LATEST" }),
-  );
+  const { ShardIterator } = await streams.getShardIterator({
+    StreamArn,
+    ShardId,
+    ShardIteratorType: "LATEST",
+  });
+  await streams.getRecords({ ShardIterator });
+
+  const named = (await db.createTable(tableRequest("named", "id:S", { request }))).TableDescription!;
+  const client = new CoveyClient(nodes().clientOptions());
+  onTestFinished(() => client.close());
+  const streamArn = named.LatestStreamArn!;
+  const shardIds = [
+    (await streams.describeStream({ StreamArn: streamArn })).StreamDescription!.Shards![0]!.ShardId!,
+  ];
+  for await (const { records } of client.followStream({ streamArn, shardIds }))
+    if (records.length === 0) break;
 
   await nodes().restart(2);
   await until("the move has ended", async () => (await topology()).progress.partitionsLeft === 0);
   const doctor = new Program(MAIN, ["doctor", "--admin", nodes().admin[2]!]);
   await doctor.ended;
-  expect(doctor.output.replaceAll(/\s+/g, " ")).toContain("other programs read the streams of theirs. If");
+  expect(doctor.output.replaceAll(/\s+/g, " ")).toContain(
+    "other programs read the streams of named, theirs. If",
+  );
   expect(await topology()).toMatchObject({ partitions: { length: 8 }, needsSplit: true });
 
   await db.deleteTable({ TableName: "theirs" });
+  await db.updateTable({ TableName: "named", StreamSpecification: { StreamEnabled: false } });
   await until("the partitions have doubled", async () => (await topology()).partitions.length === 16);
   await untilRead("after");
   expect((await topology()).splitAdvice).toBeUndefined();

@@ -45,6 +45,7 @@ const record: fc.Arbitrary<MemberRecord> = text(100, 1).chain((host) => {
       expect: fc.nat({ max: 0xffff }),
       draining: fc.boolean(),
       diskFull: fc.boolean(),
+      diskCritical: fc.boolean(),
     }),
   });
 });

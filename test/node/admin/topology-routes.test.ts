@@ -52,6 +52,7 @@ async function start() {
   const admin = Object.fromEntries(methods) as TopologyAdmin;
   const streamed: string[] = [];
   const monitor: Partial<ClusterMonitor> = {
+    nodes: async () => ({ nodes: [] }),
     freeBytes: () => Promise.resolve(freeBytesOf),
     tablesWithStreams: () => streamed,
   };
@@ -85,7 +86,7 @@ it.each([
   "previews the topology change $change, and commits it given the preview's id or topology version",
   async (change) => {
     const { calls, result, post } = await start();
-    result.mockResolvedValueOnce(planMoves(topology, [], () => 0));
+    result.mockResolvedValueOnce({ ...planMoves(topology, [], () => 0), warnings: [] });
     expect((await post("/topology/plan", change)).status).toBe(200);
     for (const basis of [{ planId: "1-ab" }, { basedOn: 1 }, { planId: "1-cd", basedOn: 1 }])
       expect(await post("/topology/commit", { ...change, ...basis })).toEqual(COMMITTED);
