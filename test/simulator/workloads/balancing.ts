@@ -45,10 +45,13 @@ class Balancing implements Workload {
   /** The hot keys. Reads go to one node, so that only a replica's move can relieve it. */
   #hot: { keys: readonly string[]; readsAt?: SimulatedNode } = { keys: [] };
   readonly #movedMs = new Map<number, number>();
+  /** Whether the hot keys follow each leader that moves, and so make its new node the busiest. */
+  readonly #follows: boolean;
   #newest: Topology | undefined;
 
   constructor(run: Run) {
     this.#run = run;
+    this.#follows = run.world.stream("hot keys follow").next() < 0.5;
     run.cluster.tunings.push(() => ({ balancing: { sampleMs: SAMPLE_MS } }));
     run.cluster.onServices.push(measure);
     run.cluster.onTopology.add((_, topology) => this.#saw(topology));
@@ -158,6 +161,11 @@ class Balancing implements Workload {
       if (restedMs < REST_MS / 2 && plan.hazards.length === 0)
         fail("S33", `partition ${partition} moves again after ${restedMs} ms`);
       this.#movedMs.set(partition, world.nowMs);
+      if (kind === "leader" && this.#follows) {
+        const { cluster, nemesis } = this.#run;
+        if (!nemesis.isHealed)
+          this.#hot = { keys: this.#ledBy(topology, to).map((id) => keyIn(id, cluster)) };
+      }
       this.#ambush(kind === "replica" ? 0.6 : 0.2, [from, to]);
     }
   }
