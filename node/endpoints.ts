@@ -352,7 +352,7 @@ export class Endpoints {
       socket.destroy();
       return true;
     };
-    const judgeStop = async () => monitor()?.judgeStop();
+    const judgeStop = async () => monitor()?.drains.judgeStop();
     return { admin, drain, judgeStop, accept, finishRequests: () => this.drain(() => false), membership };
   }
 }

@@ -16,7 +16,7 @@ export type SplitChange =
   /** Adds the next child, after its parent's log has cut over. */
   | { readonly kind: "recordCutover"; readonly child: PartitionId; readonly cutoverAtMs: number }
   /** `atMs` is the Unix time from which automatic splits rest. */
-  | { readonly kind: "cancelSplit"; readonly atMs?: number }
+  | { readonly kind: "cancelSplit"; readonly atMs?: number | undefined }
   /** Ends the split. Every open partition's log must have canceled it. */
   | { readonly kind: "endSplit" };
 

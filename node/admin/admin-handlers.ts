@@ -118,13 +118,13 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     drain: ({ timeoutMs, force }) =>
       drainSafely(
         force,
-        async () => services.monitor()?.judgeStop(),
+        async () => services.monitor()?.drains.judgeStop(),
         () => services.drain.begin(timeoutMs),
       ),
     undrain: () => services.drain.end(),
     drainMember: ({ node, draining, force }) => {
-      const change = () => monitor().drainMember({ node, draining });
-      return draining ? drainSafely(force, () => monitor().judgeStop(node), change) : change();
+      const change = () => monitor().drains.drainMember({ node, draining });
+      return draining ? drainSafely(force, () => monitor().drains.judgeStop(node), change) : change();
     },
     topology: async () => {
       const splitAdvice = await services.splitAdvice();

@@ -1,16 +1,23 @@
 /** Sends a request to other nodes over the peer links, and replies to theirs. A node that is too slow is left out. */
 import { z } from "zod";
+import { sharedResult } from "../../core/async/single-flight.js";
+import { within } from "../../core/async/within.js";
 import type { Clock } from "../../core/clock.js";
 import type { NodeId } from "../../core/ids.js";
 import { FormatError, parseDocument } from "../../core/json-document.js";
 import { PAYLOAD_BYTES_MAX } from "../../replication/message-limits.js";
 import type { Transport } from "../../replication/transport.js";
+import type { Topology } from "../../ring/topology.js";
 import { REPLIES, type PollReply, type PollRequest } from "./poll-requests.js";
 
 export const MONITOR_TOPIC = "monitor";
 
 /** How long a request waits for a node whose link is still up. */
 export const REPLY_TIMEOUT_MS = 1_000;
+/** Requests share the replies of a poll for this long. */
+const FRESH_MS = 500;
+/** Stats by table are shared for this long for each row that was read, so they cost little however many there are. */
+export const FRESH_MS_PER_ROW = 15;
 
 const messageSchema = z.discriminatedUnion("kind", [
   z.object({
@@ -23,6 +30,7 @@ const messageSchema = z.discriminatedUnion("kind", [
 ]);
 
 export interface PeerPollOptions {
+  readonly topology: () => Topology;
   readonly self: NodeId;
   readonly clock: Clock;
   readonly transport: Pick<Transport, "send" | "isLinked">;
@@ -104,6 +112,19 @@ export class PeerPoll {
   }
 
   /** Ends the open requests with the replies that they have. */
+  askAll<Name extends PollRequest>(request: Name): Promise<ReadonlyMap<NodeId, PollReply<Name>>> {
+    return this.ask(request, this.memberIds());
+  }
+
+  memberIds(): NodeId[] {
+    return this.#options.topology().members.map(({ nodeId }) => nodeId);
+  }
+
+  /** Waits for `work`, but no longer than for a node's reply. */
+  briefly(work: Promise<unknown>): Promise<unknown> {
+    return within(this.#options.clock, REPLY_TIMEOUT_MS, () => work);
+  }
+
   stop(): void {
     for (const open of this.#open.values()) open.end();
   }
@@ -112,4 +133,13 @@ export class PeerPoll {
     const bytes = Buffer.from(JSON.stringify(message));
     this.#options.transport.send(to, { kind: "control", topic: MONITOR_TOPIC, bytes });
   }
+}
+
+/** Lets callers share a result for a moment, and for longer if it has many `rows`. */
+export function sharedPoll<Result>(
+  clock: Pick<Clock, "monotonicMs">,
+  compute: () => Promise<Result>,
+  rows: (result: Result) => number = () => 0,
+): () => Promise<Result> {
+  return sharedResult(clock, compute, (result) => Math.max(FRESH_MS, rows(result) * FRESH_MS_PER_ROW));
 }

@@ -15,7 +15,7 @@ async function start(...verdicts: string[]) {
     judgeStop: async () => verdicts[0] && { verdict: verdicts.shift(), reason: "b is down" },
     drainMember: vi.fn(async ({ draining }: { draining: boolean }) => ({ draining })),
   };
-  const server = await startAdminServer({ drain, monitor: () => monitor as never });
+  const server = await startAdminServer({ drain, monitor: () => ({ drains: monitor }) as never });
   let output = "";
   const command = async (options: { force?: true } = {}) => {
     const context = hurriedContext((text) => (output += text));

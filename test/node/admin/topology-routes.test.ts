@@ -52,7 +52,7 @@ async function start() {
   const admin = Object.fromEntries(methods) as TopologyAdmin;
   const streamed: string[] = [];
   const monitor: Partial<ClusterMonitor> = {
-    nodes: async () => ({ nodes: [] }),
+    nodes: async () => ({ nodes: [] }) as never,
     freeBytes: () => Promise.resolve(freeBytesOf),
     tablesWithStreams: () => streamed,
   };

@@ -203,9 +203,11 @@ it("load history and events get correct timestamps once a clock that was a day a
 it("a failed request to drain another node says whether that node may have received it", async () => {
   const { at, pass, world } = await start();
   world.states.set("b", "dead");
-  await expect(at("a").drainMember({ node: "b", draining: true })).rejects.toThrow("nothing was changed");
+  await expect(at("a").drains.drainMember({ node: "b", draining: true })).rejects.toThrow(
+    "nothing was changed",
+  );
   world.frozen.add("c");
-  const draining = at("a").drainMember({ node: "c", draining: true });
+  const draining = at("a").drains.drainMember({ node: "c", draining: true });
   await Promise.all([expect(draining).rejects.toThrow("may have got the request"), pass(9)]);
 });
 
