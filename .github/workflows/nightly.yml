@@ -39,6 +39,8 @@ jobs:
             backup,
             handoff,
             growth,
+            unattended-growth,
+            balancing,
             members,
             cores,
             upgrade,

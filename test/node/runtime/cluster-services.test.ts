@@ -51,6 +51,7 @@ async function start(nodeId: string, secrets: ClusterSecret[]) {
       nodeId,
       startId: startIdOf(1),
       bootCount: 1,
+      build: { release: "0.3.0" },
       storeState: { kind: "trusted", isLossUnrecorded: false },
       secretFingerprints: [],
       recordSecrets: () => undefined,
