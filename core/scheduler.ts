@@ -3,8 +3,8 @@
  * turn of the event loop, a principal's steps may take one time slice, and a client's start only until other clients have used
  * two. Further steps wait, and those who have used the least lately go first. This affects when work runs, never its result.
  *
- * A step cannot be interrupted. So clients whose steps keep overrunning the slice count as costly. They all share one slice, and
- * one `DutyCycle` while other clients send requests. Going last would not be enough: each request waits several times for the
+ * A step cannot be interrupted. So clients whose steps keep overrunning the slice count as costly. Those of one `Tier` share one slice,
+ * and one `DutyCycle` while others send requests. Going last would not be enough: each request waits several times for the
  * disk or a peer, and another long step would start in each of those gaps. See ADRs 0037 and 0058.
  */
 import { BoundedMap } from "./bounded-map.js";
@@ -27,6 +27,8 @@ const RECENT_MS = 1_000;
 const HEAVY_MS = 50;
 /** A client is costly while its debt is above this. No step adds more, so one garbage collection cannot make it so. */
 const DEBT_MS = 50;
+/** Costly clients whose overruns are shorter than this, as in ordinary batches, do not wait for the others. */
+const TIER_MS = 15;
 /** Costly clients stop pausing once no other client has been seen for this long. So a rare request costs them little. */
 const QUIET_MS = 200;
 /** Less work than this does not schedule the end of a turn, which would cost a lone request a few percent. */
@@ -56,6 +58,8 @@ class Group {
   /** When its last step ended. */
   seenMs = -Infinity;
   debtMs: number;
+  /** The moving average of its steps that overran the slice. */
+  overrunMs = TIER_MS;
   isYielding = false;
 
   constructor(principal: string, times: StepTimes) {
@@ -64,10 +68,6 @@ class Group {
     this.times = times;
     // A newcomer has half the credit of a client that is known to be light.
     this.debtMs = this.isClient ? DEBT_MS / 2 : 0;
-  }
-
-  get isCostly(): boolean {
-    return this.debtMs > DEBT_MS;
   }
 
   /** The lowest goes first. Debt puts a known client before newcomers, but counts half, so that running raises the rank. */
@@ -82,6 +82,7 @@ class Group {
   addToDebt(stepMs: number, nowMs: number): void {
     const repaidMs = Math.min(((nowMs - this.seenMs) * HEAVY_MS) / RECENT_MS, SLICE_MS / 2);
     const addedMs = stepMs > SLICE_MS ? Math.min(stepMs, DEBT_MS) : -stepMs;
+    if (addedMs > 0) this.overrunMs += (addedMs - this.overrunMs) / 8;
     this.debtMs = Math.max(0, Math.min(this.debtMs + addedMs - repaidMs, 2 * DEBT_MS));
   }
 
@@ -208,32 +209,40 @@ export class TimeSlice {
   }
 }
 
+/** Costly clients with steps of similar length: their time in this turn by lane, and their pauses that have not ended. */
+type Tier = { readonly dutyCycle: DutyCycle; readonly usedMs: [number, number]; pauses: number };
+
 /** Counts the time of the current turn, and decides at its end who runs next. */
 class RunQueue {
   readonly #clock: TurnClock;
-  readonly #dutyCycle: DutyCycle;
+  readonly #tiers: readonly [shorter: Tier, longer: Tier];
   /** The time of all steps so far. */
   #totalMs = 0;
   /** The groups that have used time in this turn, or have steps waiting. */
   readonly #active = new Set<Group>();
-  /** The time of this turn: that of costly clients by lane, and that of other clients with and without debt. */
-  readonly #costlyMs: [number, number] = [0, 0];
+  /** The time of this turn of clients that are not costly, with and without debt. */
   #debtorsMs = 0;
   #debtFreeMs = 0;
-  /** The number of pauses that have not ended yet. */
-  #pauses = 0;
   #isEndScheduled = false;
   /** Of the clients that are present, the one that has used the least time. */
   #lightest: Group | undefined;
 
   constructor(clock: TurnClock) {
     this.#clock = clock;
-    this.#dutyCycle = new DutyCycle(clock);
+    const tier = (): Tier => ({ dutyCycle: new DutyCycle(clock), usedMs: [0, 0], pauses: 0 });
+    this.#tiers = [tier(), tier()];
   }
 
-  hasTime({ usedMs, isClient, isCostly, isYielding, debtMs }: Group, lane: Lane): boolean {
+  /** Returns undefined unless the group is costly. */
+  #tierOf({ debtMs, overrunMs }: Group): Tier | undefined {
+    return debtMs > DEBT_MS ? this.#tiers[overrunMs > TIER_MS ? 1 : 0] : undefined;
+  }
+
+  hasTime(group: Group, lane: Lane): boolean {
+    const { usedMs, isClient, isYielding, debtMs } = group;
     if (usedMs[lane] >= (isYielding ? YIELDING_SLICE_MS : SLICE_MS)) return false;
-    if (isCostly) return this.#pauses === 0 && this.#costlyMs[lane] < SLICE_MS;
+    const tier = this.#tierOf(group);
+    if (tier !== undefined) return tier.pauses === 0 && tier.usedMs[lane] < SLICE_MS;
     const classMs = debtMs > 0 ? this.#debtorsMs : this.#debtFreeMs;
     return !isClient || classMs - usedMs[SHORT] - usedMs[LONG] < 2 * SLICE_MS;
   }
@@ -241,7 +250,7 @@ class RunQueue {
   wait(group: Group, lane: Lane, resume: () => void): void {
     group.waiting[lane].push(resume);
     this.#active.add(group);
-    if (!group.isCostly || this.#pauses === 0) this.#scheduleEnd();
+    if (!this.#tierOf(group)?.pauses) this.#scheduleEnd();
   }
 
   /** A step within another one counts only once. */
@@ -262,19 +271,22 @@ class RunQueue {
     group.unreportedMs += ms;
     group.usedMs[lane] += ms;
     this.#totalMs += ms;
-    const wasCostly = group.isCostly;
-    if (group.debtMs > 0) this.#debtorsMs += wasCostly ? 0 : ms;
+    const former = this.#tierOf(group);
+    if (group.debtMs > 0) this.#debtorsMs += former ? 0 : ms;
     else if (group.isClient) this.#debtFreeMs += ms;
     if (group.isClient && (ms > SLICE_MS || group.debtMs > 0)) group.addToDebt(ms, nowMs);
     group.seenMs = nowMs;
     this.#active.add(group);
-    if (group.isCostly) {
-      this.#costlyMs[lane] += ms;
+    const tier = this.#tierOf(group);
+    if (tier !== undefined) {
+      tier.usedMs[lane] += ms;
       // A client needs no protection from itself. And a step is not quiet time, because no request can be read during it.
-      const forClientsMs = wasCostly ? this.#dutyCycle.protectsUntilMs + ms : -Infinity;
+      const forClientsMs = former === tier ? tier.dutyCycle.protectsUntilMs + ms : -Infinity;
       // After a very long step, peers need their replies too.
-      this.#dutyCycle.protectsUntilMs = Math.max(forClientsMs, nowMs + ms - DEBT_MS);
-    } else if (group.isClient) this.#dutyCycle.protectsUntilMs = nowMs + QUIET_MS;
+      tier.dutyCycle.protectsUntilMs = Math.max(forClientsMs, nowMs + ms - DEBT_MS);
+    } else if (group.isClient) this.#tiers[0].dutyCycle.protectsUntilMs = nowMs + QUIET_MS;
+    if (group.isClient && tier !== this.#tiers[1])
+      this.#tiers[1].dutyCycle.protectsUntilMs = nowMs + QUIET_MS;
     if (Math.max(this.#debtFreeMs, group.usedMs[lane]) >= UNNOTICED_MS) this.#scheduleEnd();
   }
 
@@ -286,11 +298,13 @@ class RunQueue {
 
   readonly #endTurn = (): void => {
     this.#isEndScheduled = false;
-    const overrunMs = Math.max(...this.#costlyMs) - SLICE_MS;
-    this.#debtorsMs = this.#debtFreeMs = this.#costlyMs[SHORT] = this.#costlyMs[LONG] = 0;
-    if (overrunMs > 0) {
-      this.#pauses++;
-      this.#dutyCycle.charge(overrunMs, () => --this.#pauses === 0 && this.#scheduleEnd());
+    this.#debtorsMs = this.#debtFreeMs = 0;
+    for (const tier of this.#tiers) {
+      const overrunMs = Math.max(tier.usedMs[SHORT], tier.usedMs[LONG]) - SLICE_MS;
+      tier.usedMs[SHORT] = tier.usedMs[LONG] = 0;
+      if (overrunMs <= 0) continue;
+      tier.pauses++;
+      tier.dutyCycle.charge(overrunMs, () => --tier.pauses === 0 && this.#scheduleEnd());
     }
     const nowMs = this.#clock.monotonicMs();
     const waiting: Group[] = [];

@@ -149,6 +149,15 @@ it.each([1, 4, 12, 50])(
   },
 );
 
+it("a client whose steps overrun the slice a little does not wait in line with those of very long ones", async () => {
+  const node = new Node();
+  const longs = Array.from({ length: 24 }, (_, i) => node.work(`long${i}`, 40));
+  const batches = node.work("batches", 6);
+  await node.runShared(20_000);
+  expect(batches.usedMs / 20_000).toBeGreaterThan(0.15);
+  expect(longs.reduce((sum, { usedMs }) => sum + usedMs, batches.usedMs) / 20_000).toBeLessThan(0.7);
+});
+
 it("newcomers with long steps run one in a turn, and a client that is known to be light passes them", async () => {
   const node = new Node();
   const light = node.scheduler.sliceOf("light");
