@@ -171,14 +171,18 @@ export class Balancer {
   }
 
   #noticeMoves({ balancing, epoch }: Topology): void {
-    const nowMs = this.#options.clock.monotonicMs();
+    const { clock } = this.#options;
+    const [nowMs, wallMs, restMs] = [clock.monotonicMs(), clock.wallMs(), REST_SAMPLES * this.#sampleMs];
     // The rest of a partition that is being copied begins when it has arrived.
-    const begun = balancing?.moves.filter((move) => move.epoch > this.#noticedEpoch) ?? [];
+    const begun = (balancing?.moves ?? []).filter(
+      // After a restart, only their times tell which moves are recent.
+      (move) => (this.#noticedEpoch > 0 ? move.epoch > this.#noticedEpoch : move.atMs > wallMs - restMs),
+    );
     for (const partition of [...begun.map((move) => move.partition), ...(balancing?.copying ?? [])])
       this.#movedMs.set(partition, nowMs);
     this.#noticedEpoch = epoch;
     for (const [partition, movedMs] of this.#movedMs)
-      if (nowMs - movedMs >= REST_SAMPLES * this.#sampleMs) this.#movedMs.delete(partition);
+      if (nowMs - movedMs >= restMs) this.#movedMs.delete(partition);
   }
 
   /** No operator waits for these moves, so nobody would cancel one that a dead node holds up. */

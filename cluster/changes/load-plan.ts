@@ -93,6 +93,8 @@ class Planner {
   readonly #input: LoadInput;
   readonly #model: LoadModel;
   readonly #meanCpu: number;
+  /** Before the moves of this plan. Their reasons cite it. */
+  readonly #measuredCpu: ReadonlyMap<NodeId, number>;
   readonly #overloaded: readonly ModelNode[];
   readonly #mayCopy: boolean;
   readonly #moves: LoadMove[] = [];
@@ -101,6 +103,7 @@ class Planner {
     this.#input = input;
     this.#model = LoadModel.averageOf(models);
     this.#meanCpu = this.#model.meanOf("cpu");
+    this.#measuredCpu = new Map(Array.from(this.#model.nodes, ([nodeId, { cpu }]) => [nodeId, cpu]));
     this.#mayCopy = models.length >= SAMPLES.replica;
     const excess = Math.max(EXCESS.begin, EXCESS.end + (SIGNIFICANCE * noise) / Math.sqrt(models.length));
     const floors = models.map((model) => Math.max(input.busyCpu ?? BUSY_CPU, model.meanOf("cpu")));
@@ -199,7 +202,7 @@ class Planner {
   }
 
   #take(shift: Shift): void {
-    const cpuOf = (nodeId: NodeId): number => shareOf(this.#model.nodes.get(nodeId)!.cpu);
+    const cpuOf = (nodeId: NodeId): number => shareOf(this.#measuredCpu.get(nodeId)!);
     this.#moves.push({
       ...shift,
       fromCpu: cpuOf(shift.from),

@@ -25,7 +25,6 @@ import {
   type Topology,
   type TopologyMember,
   openParentsOf,
-  withLeader,
 } from "../../ring/topology.js";
 import { canceled, changeBySplit, type SplitChange } from "./split-change.js";
 
@@ -178,10 +177,7 @@ function commitPlan(topology: Topology, basedOn: Epoch, targets: readonly MoveTa
     }
     wanted.set(partition, replicas);
   }
-  // A plan spreads the first replicas evenly, so they lead the partitions that it changes.
-  const partitions = topology.partitions.map((partition, id) =>
-    withTarget(wanted.has(id) ? withLeader(partition, undefined) : partition, wanted.get(id)),
-  );
+  const partitions = topology.partitions.map((partition, id) => withTarget(partition, wanted.get(id)));
   // A joining member that gets no partitions becomes active now. The others become active when their partitions arrive.
   const used = new Set(partitions.flatMap(({ replicas, target }) => target ?? replicas));
   const members = topology.members.map((member): TopologyMember =>

@@ -147,7 +147,10 @@ test("a decision that is held up changes nothing, even if the topology is the sa
   expect(await run(1)).toEqual([]);
 });
 
-test("a node that comes on duty lets the partitions rest that another has moved", async () => {
+test.each([
+  ["rest that another has just moved", 0],
+  ["move again that moved long before its start", 3_600_000],
+])("a node that comes on duty lets the partitions %s", async (_, agoMs) => {
   const reason = { fromCpu: 1, toCpu: 0, meanCpu: 0.25 };
   const first = topologyOf(NODES, { partitionCount: 16 });
   const moves = first.partitions
@@ -157,9 +160,13 @@ test("a node that comes on duty lets the partitions rest that another has moved"
         : [],
     )
     .slice(0, 4);
-  const { state, run } = start(changed(first, { kind: "followLoad", basedOn: 1, atMs: 0, moves }));
+  const { state, run } = start(
+    changed(first, { kind: "followLoad", basedOn: 1, atMs: new ManualClock().nowMs - agoMs, moves }),
+  );
   state.hot = moves.map(({ partition }) => partition);
-  await run(30);
+  const { length } = await run(30);
+  expect(length > 4).toBe(agoMs > 0);
+  if (agoMs > 0) return;
   state.onDuty = "c";
   expect(await run(30)).toHaveLength(4);
   expect((await run(1)).length).toBeGreaterThan(4);

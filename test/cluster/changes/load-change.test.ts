@@ -103,7 +103,7 @@ test("a plan that an operator has seen outlasts moves of leaders and a pause, bu
   expect(planIdOf(planOf(later))).toBe(planIdOf(planOf(FOUR)));
   expect([0, 1, 2, 3, 4].filter((epoch) => isPlanCurrent(later, epoch))).toEqual([1, 2, 3]);
   const committed = changed(later, ...commitChangesOf(planOf(FOUR)));
-  expect(committed.partitions[0]!.leader).toBeUndefined();
+  expect(committed.partitions[0]!.leader).toBe("b");
   expect(committed.balancing!.isPaused).toBe(true);
   for (const topology of [committed, COPYING])
     expect(isPlanCurrent(topology, topology.epoch - 1)).toBe(false);
