@@ -17,6 +17,8 @@ const BYTES_PER_COST = 4 * 1024;
 const MS_PER_COST = 0.25;
 /** Requests whose bytes or time cost this much or more have a queue of their own, so that small ones never wait for them. */
 const LARGE_COST = 15;
+/** Only those of 256 KB or more pause. A Query of fifty items is ordinary work. */
+const REST_COST = 64;
 /** How far an estimate moves toward each new result. */
 const LEARNING_RATE = 1 / 16;
 /** One item counts for no more time than this. Otherwise a pause of the process would make cheap requests look large. */
@@ -99,7 +101,7 @@ export class Admission {
         operation,
         (estimate = { bytes: request.resultBytesMax() / itemCount, isMeasured: false, ms: 0 }),
       );
-    const isLarge = looksLarge(request, estimate.bytes, estimate.ms);
+    const isLarge = costOf(request, estimate) - request.itemCount >= LARGE_COST;
     if (!isLarge) this.#dutyCycle.protectsUntilMs = request.arrivedMs + SMALL_MS;
     const small = request.isRead ? reads : writes;
     return new Ticket(isLarge ? large : small, request, estimate, request.requestBytes);
@@ -144,10 +146,6 @@ type Sized = UnparsedRequest & Pick<AdmissionRequest, "table" | "itemCount" | "i
 function costOf({ itemCount, requestBytes }: Sized, { bytes, ms }: Pick<Estimate, "bytes" | "ms">): number {
   const ofBytes = (requestBytes + itemCount * bytes) / BYTES_PER_COST;
   return itemCount + Math.floor(Math.max(ofBytes, (itemCount * ms) / MS_PER_COST));
-}
-
-function looksLarge(request: Sized, bytes: number, ms: number): boolean {
-  return costOf(request, { bytes, ms }) - request.itemCount >= LARGE_COST;
 }
 
 /** Where a request has had to wait. A later request that looks the same can wait there without being parsed. */
@@ -218,6 +216,7 @@ export class Ticket {
       this.#queue.succeeded(this.#slot!);
     }
     // Only bytes count here, because the scheduler limits the time in steps. The first Scan of a table may turn out small.
-    this.#queue.release(this.#slot!, looksLarge(this.#request, estimate.bytes, 0));
+    const bytesCost = costOf(this.#request, { bytes: estimate.bytes, ms: 0 }) - itemCount;
+    this.#queue.release(this.#slot!, bytesCost >= REST_COST);
   }
 }

@@ -299,6 +299,14 @@ describe("admission control while one principal floods the node", () => {
     expect(served(scans).length).toBeLessThanOrEqual(4_000 / 20 / 4 + 12);
   });
 
+  it("does not pause after queries of 100 KB", async () => {
+    const server = new Server();
+    server.contention = 2;
+    const queries = server.sendMany(100, { ...SCAN, resultBytes: 100_000, workMs: 2 });
+    await server.run(400, (ms) => void (ms % 50 === 0 && server.send({ workMs: 0 })));
+    expect(served(queries)).toHaveLength(100);
+  });
+
   it("does not pause after the first Scan of a table that turns out to be small", async () => {
     const server = new Server();
     server.contention = 4;
