@@ -4,7 +4,7 @@ import type { Run } from "./plan.js";
 import { numberText } from "./summary.js";
 
 /** How many times as much CPU a write takes on twelve nodes as on three (docs/performance.md). */
-const LARGE_CLUSTER_FACTOR = 1.8;
+const LARGE_CLUSTER_FACTOR = 2;
 /** A forwarded strong read takes 1.5 times the CPU of a local one, and shares fewer frames in a large cluster. */
 const FORWARDED_READ_FACTOR = 2;
 /** A cloud's virtual core is often half of a physical one. */
