@@ -158,11 +158,11 @@ describe("the documents that the benchmark writes", () => {
     const root = copyOfDocuments();
     await publish([runOf("sizing", 270)], root);
     const page = read(root, "docs/sizing.md");
-    expect(page).toContain("(writes per second × 0.001 + reads per second × 0.0011) / 0.6");
-    expect(page).toContain("340 nodes take about 200,000 writes");
-    expect(page).toContain("about 190 MB per second, with about 4,800 syncs");
+    expect(page).toContain("(writes per second × 0.0011 + reads per second × 0.0011) / 0.6");
+    expect(page).toContain("340 nodes take about 190,000 writes");
+    expect(page).toContain("about 170 MB per second, with about 4,400 syncs");
     expect(page).toContain("| 100,000 | 12 with 16 cores | 6,050 | 336 | 5,260 | **11,600** |");
-    expect(page).toContain("| 210 with 16 cores, in 10 clusters |");
+    expect(page).toContain("| 231 with 16 cores, in 11 clusters |");
   });
 
   test("must have their markers", async () => {
