@@ -18,6 +18,8 @@ interface Item {
   /** Random, so that a write which an unsafe recovery has lost never looks current. */
   readonly version: { readonly S: string };
   readonly progress: { readonly B: string };
+  /** Unix time. Progress that was taken over from an earlier release begins long before it is stored. */
+  readonly storedAtMs?: { readonly N: string };
 }
 
 /** Resolves to undefined if the subscription was restored, or its item was lost. */
@@ -62,7 +64,8 @@ export async function sweepProgress(services: Services): Promise<void> {
     await services.tables.refresh();
     const live = new Set(allSubscriptions(services).map((found) => keyOf(found).id.S));
     for (const item of page.Items) {
-      if (live.has(item.id.S) || progressOf(item).beganAtMs > services.clock.wallMs() - ORPHAN_MS) continue;
+      const ageMs = services.clock.wallMs() - Number(item.storedAtMs?.N ?? 0);
+      if (live.has(item.id.S) || ageMs < ORPHAN_MS) continue;
       await request("DeleteItem", { Key: { id: item.id } }, {}, services);
     }
     start = page.LastEvaluatedKey;
@@ -93,8 +96,9 @@ async function replace(
   services: Services,
 ): Promise<boolean> {
   const B = deflateRawSync(JSON.stringify(progress), { level: 1 }).toString("base64");
+  const storedAtMs = { N: `${services.clock.wallMs()}` };
   const input = {
-    Item: { ...keyOf(found), version: { S: services.newUuid() }, progress: { B } },
+    Item: { ...keyOf(found), version: { S: services.newUuid() }, progress: { B }, storedAtMs },
     ConditionExpression: old === undefined ? "attribute_not_exists(id)" : "version = :version",
     ExpressionAttributeValues: old && { ":version": old.version },
   };

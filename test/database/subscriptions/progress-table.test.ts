@@ -62,6 +62,17 @@ describe("the table of subscriptions' progress", () => {
     expect(db.node.database.backupStatus.tables()).toMatchObject([{ name: "Things" }]);
   });
 
+  it("keeps checkpoints that were just taken over, while their sink is not registered", async () => {
+    const { db, count } = await start();
+    const { StreamDescription } = await db.run("DescribeStream", { StreamArn: db.streamArn });
+    const formerLeases = [{ shardId: StreamDescription.Shards[0].ShardId, checkpoint: "" }];
+    const sink = { name: "old", streamArn: db.streamArn, kind: "webhook", start: "LATEST", formerLeases };
+    // This leaves the state that a sweep finds between the two steps of a registration.
+    await db.run("DeleteSink", { id: (await db.run("RegisterSink", sink)).id });
+    await db.node.database.jobs.progressSweeper.run();
+    expect(await count()).toBe(2);
+  });
+
   it("loses the items of deleted subscriptions after an hour", async () => {
     const { db, id, count } = await start();
     await db.trigger({ FunctionName: "other" });
