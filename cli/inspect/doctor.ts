@@ -25,7 +25,8 @@ export async function doctor(
           check: "nodes",
           level: "problem",
           message: `${status.node.name} does not belong to a cluster: ${status.waitingFor}.`,
-          advice: "Start the other nodes, and check --seeds and --expect.",
+          advice:
+            "Start the other nodes, and check --seeds and --expect. To form a new cluster, no node may have --join-only.",
         },
       ];
   const shown = cluster && isLarge(cluster.nodes.nodes) ? shorten(findings) : findings;

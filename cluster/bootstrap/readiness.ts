@@ -69,7 +69,7 @@ export function readinessOf(
   if (self.expect === 0) {
     const asked = seeds.map(({ address }) => address).join(", ");
     return notReady(
-      `waiting for a cluster to join: no member has replied yet${asked && ` (seeds: ${asked})`}`,
+      `waiting for a cluster to join: no member has replied yet${asked && ` (seeds: ${asked})`}; this node forms no new cluster, because it has joinOnly, or lacks expect`,
     );
   }
   const missing = self.expect - candidates.length;
