@@ -130,6 +130,14 @@ test("nothing moves during a pause, which is no longer reported once it has ende
   expect(await run(4)).not.toEqual([]);
 });
 
+test("samples from before a change of the topology do not count, because a finished copy no longer shows in it", async () => {
+  const { state, run } = start();
+  expect(await run(3)).toEqual([]);
+  state.topology = changed(state.topology, { kind: "pauseBalancing", isPaused: false });
+  expect(await run(3)).toEqual([]);
+  expect(await run(1)).not.toEqual([]);
+});
+
 test("nothing moves during an upgrade", async () => {
   const { run, balancers } = start(undefined, "2");
   expect([await run(20), balancers[0]!.status?.waitingFor]).toEqual([[], "the nodes run different releases"]);

@@ -1,6 +1,7 @@
 /**
  * The planner in a closed loop with a model of a cluster. The planner does not know the model's costs: followers use CPU time that
- * no replica reports, and only a third of a leader's is measured. Unlike the real driver, the loop never discards a sample.
+ * no replica reports, and only a third of a leader's is measured. The real driver discards its samples at every change of the
+ * topology, and this loop only when a copy ends.
  */
 import type { LoadSample, NodeLoad } from "../../../cluster/changes/load-model.js";
 import { planForLoad, REST_SAMPLES, SAMPLES, type HotPartition } from "../../../cluster/changes/load-plan.js";
@@ -106,14 +107,11 @@ export class LoadLoop {
     for (const [partition, at] of this.#movedAt) {
       const { target, epoch } = this.topology.partitions[partition]!;
       if (this.now - at < (target === undefined ? handover : copy)) continue;
-      if (target !== undefined)
-        this.#change(
-          ...(["addLearners", "enterJoint", "finishMove"] as const).map((kind, i) => ({
-            kind,
-            partition,
-            epoch: epoch + i,
-          })),
-        );
+      if (target !== undefined) {
+        const steps = ["addLearners", "enterJoint", "finishMove"] as const;
+        this.#change(...steps.map((kind, i) => ({ kind, partition, epoch: epoch + i })));
+        this.#samples = [];
+      }
       this.#leaders[partition] = preferredLeaderOf(this.topology.partitions[partition]!);
     }
   }
