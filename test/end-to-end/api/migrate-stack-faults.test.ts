@@ -32,7 +32,8 @@ function stepOf(name: string, input: object): string | undefined {
   const tag = Array.isArray(Tags) && (Tags[0] as { Key: string }).Key;
   return JSON.stringify([
     name,
-    IS_LONG && table,
+    // A repeated run makes a new stream, but its steps are the same.
+    IS_LONG && String(table).replace(/\/stream\/.*/, "/stream"),
     reached,
     StreamSpecification,
     TimeToLiveSpecification,
