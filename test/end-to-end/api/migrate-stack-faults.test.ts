@@ -33,7 +33,7 @@ function stepOf(name: string, input: object): string | undefined {
   return JSON.stringify([
     name,
     // A repeated run makes a new stream, but its steps are the same.
-    IS_LONG && String(table).replace(/\/stream\/.*/, "/stream"),
+    IS_LONG && (table as string | undefined)?.replace(/\/stream\/.*/, "/stream"),
     reached,
     StreamSpecification,
     TimeToLiveSpecification,
