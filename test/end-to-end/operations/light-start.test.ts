@@ -35,7 +35,9 @@ it("covey dev gets ready without heavy packages, slow calls, slow exports or lar
   // With source maps, the chunks go through Node's own loader, which lists them.
   const flags = ["--enable-source-maps", "--allow-natives-syntax"];
   const output = execFileSync(process.execPath, [...flags, "-e", script], { timeout: 60_000 });
-  const { files, slowFiles, calls, bufferBytes } = JSON.parse(String(output)) as Report;
+  // On a busy machine, the log's warnings about long turns come first.
+  const report = String(output).split("\n").at(-1)!;
+  const { files, slowFiles, calls, bufferBytes } = JSON.parse(report) as Report;
   const sources = files
     .filter((file) => !file.includes("rolldown-runtime"))
     .flatMap((chunk) => (JSON.parse(readFileSync(`${chunk}.map`, "utf8")) as { sources: string[] }).sources);
