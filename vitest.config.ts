@@ -19,24 +19,32 @@ const WITH_REAL_NODES = {
 
 const CPU_BOUND = { execArgv: HEAP_FLAGS, testTimeout: 3_600_000 };
 
+const COMMON = {
+  // Tests wait on conditions and must pass on machines of any speed, so these timeouts only catch hangs.
+  testTimeout: 600_000,
+  hookTimeout: 600_000,
+  expect: { poll: { timeout: 60_000 } },
+  // Reloading modules for each file took a third of the run time. Without isolation, tests must not modify shared
+  // state.
+  isolate: false,
+  setupFiles: ["test/harness/setup.ts"],
+  // The suite must pass on a two-core machine. The runner starts several processes instead.
+  maxWorkers: SLOT === undefined ? 2 : 1,
+};
+
+const PATCHES = patchPlugins(import.meta.dirname);
+const PLUGINS = [...PATCHES, ...(IS_BUILT ? [builtModules(import.meta.dirname)] : [])];
+
+/** With `extends`, Vitest would bundle and run this file again for each project, in each of the gate's tasks. */
 const project = (name: Project, options: object = {}) => ({
-  extends: true as const,
-  plugins: IS_BUILT ? [builtModules(import.meta.dirname)] : [],
-  test: { name, ...patternsOf(name), ...options },
+  plugins: PLUGINS,
+  test: { name, ...COMMON, ...patternsOf(name), ...options },
 });
 
 export default defineConfig({
-  plugins: patchPlugins(import.meta.dirname),
   test: {
-    // Tests wait on conditions and must pass on machines of any speed, so these timeouts only catch hangs.
-    testTimeout: 600_000,
-    hookTimeout: 600_000,
-    expect: { poll: { timeout: 60_000 } },
-    // Reloading modules for each file took a third of the run time. Without isolation, tests must not modify shared
-    // state.
-    isolate: false,
+    ...COMMON,
     globalSetup: IS_BUILT ? [] : ["test/harness/generate-proto.ts"],
-    setupFiles: ["test/harness/setup.ts"],
     reporters: ["default", new SummaryReporter()],
     coverage: {
       include: [
@@ -45,13 +53,11 @@ export default defineConfig({
       reporter: ["text-summary", "html"],
       reportOnFailure: true,
     },
-    // The suite must pass on a two-core machine. The runner starts several processes instead.
-    maxWorkers: SLOT === undefined ? 2 : 1,
     projects: [
       project("unit", { execArgv: HEAP_FLAGS }),
       project("integration", { execArgv: HEAP_FLAGS }),
       project("slow", { execArgv: HEAP_FLAGS }),
-      { ...project("mocking", { isolate: true }), plugins: [] },
+      { ...project("mocking", { isolate: true }), plugins: PATCHES },
       project("simulations", CPU_BOUND),
       project("searches", CPU_BOUND),
       project("smoke", WITH_REAL_NODES),
