@@ -5,6 +5,7 @@
  */
 import { expect, it, onTestFinished } from "vitest";
 import { CoveyClient, StreamConsumer } from "../../../client/index.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { ChangeEvent } from "../../../sinks/change-event.js";
 import { buildRelease } from "../../long/old-releases.js";
 import { LocalNodes, MAIN } from "../../support/local-nodes.js";
@@ -53,7 +54,8 @@ class Story {
 
   async write(prefix: string, isExpected = true): Promise<void> {
     const ids = Array.from({ length: BATCH }, (_, i) => `${prefix}-${i}`);
-    await Promise.all(ids.map((id) => this.#client.putItem({ tableName: this.#tableName, item: { id } })));
+    // Nine stories write at once, and a slow machine would throttle hundreds of concurrent puts.
+    await forEachBounded(ids, 4, (id) => this.#client.putItem({ tableName: this.#tableName, item: { id } }));
     if (isExpected) this.#expected.push(...ids);
   }
 
