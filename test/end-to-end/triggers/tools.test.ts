@@ -7,6 +7,7 @@ import { blocksOf } from "../../support/code-blocks.js";
 import { tofuWorkspace } from "../../support/tofu.js";
 import { Shell } from "../support/shell.js";
 import { useNodes } from "../support/use-nodes.js";
+import { startSharedProvider } from "./shared-provider.js";
 import { createStream } from "./use-dev.js";
 
 const REGION = "eu-west-1";
@@ -56,6 +57,15 @@ function variables(): Record<string, string> {
   };
 }
 
+/** Returns a shell that has the node's CA in ca.pem, and the words that give a command the administrator's key. */
+function signedShell(): { shell: Shell; prefix: string } {
+  const shell = new Shell(nodes().http[0]!);
+  onTestFinished(() => shell.remove());
+  writeFileSync(shell.path("ca.pem"), nodes().ca);
+  const words = Object.entries(variables()).map(([name, value]) => `${name}='${value}'`);
+  return { shell, prefix: words.join(" ") };
+}
+
 /** Resolves to the triggers with their tags, by the name of their function. */
 async function triggers(): Promise<Record<string, object>> {
   const lambda = new Lambda(nodes().sdkConfig(0));
@@ -75,12 +85,7 @@ const onEvent = (name: string) => ({ Filters: [{ Pattern: `{"eventName":["${name
 
 it("the AWS CLI creates, changes and deletes a trigger", needs("aws and jq"), async () => {
   const endpoint = nodes().http[0]!;
-  const shell = new Shell(endpoint);
-  onTestFinished(() => shell.remove());
-  writeFileSync(shell.path("ca.pem"), nodes().ca);
-  const prefix = Object.entries(variables())
-    .map(([name, value]) => `${name}='${value}'`)
-    .join(" ");
+  const { shell, prefix } = signedShell();
   const aws = (line: string) =>
     shell.ok(`${prefix} aws --endpoint-url ${endpoint} --ca-bundle ca.pem --region ${REGION} lambda ${line}`);
   const stream = await createStream(nodes().sdkConfig(0), "returns");
@@ -110,8 +115,10 @@ it(
     const provider = PROVIDER.replaceAll("https://localhost:8000", nodes().http[0]!);
     const files = { "provider.tf": provider, "main.tf": CONFIGURATION, "ca.pem": nodes().ca };
     expect(provider).toMatch(/lambda += "https:\/\/(127\.0\.0\.1|localhost):/);
+    const { shell, prefix } = signedShell();
     const { tofu, apply } = tofuWorkspace(files, {
       ...variables(),
+      TF_REATTACH_PROVIDERS: await startSharedProvider(shell, prefix),
       TF_VAR_stream: await createStream(nodes().sdkConfig(0), "orders"),
     });
 
