@@ -24,6 +24,8 @@ const TABLES = "arn:aws:dynamodb:us-east-1:000000000000:table";
 const TAGS = [{ Key: "team", Value: "shop" }];
 const LANES = 4;
 const PAUSE_MS = 50;
+/** While the test waits for rounds, the clients write only for this long before each whole second. */
+const BURST_MS = 200;
 const WRITES_BEFORE_LOSS = IS_LONG ? 1_500 : 200;
 /** This depends on the speed of the machine, so only the long version checks it. */
 const LOSS_SECONDS_MAX = 10;
@@ -118,7 +120,7 @@ it(
       security: "full",
       environment: {
         ...S3_ENVIRONMENT,
-        COVEY_PARTITIONS: IS_LONG ? "64" : "16",
+        COVEY_PARTITIONS: IS_LONG ? "64" : "8",
         COVEY_OBJECT_STORE: s3.endpoint,
       },
     } as const;
@@ -142,7 +144,11 @@ it(
         } catch (error) {
           if (!isLost) throw error;
         }
-        if (!IS_LONG) await delay(PAUSE_MS);
+        if (IS_LONG) continue;
+        await delay(PAUSE_MS);
+        // A restore cuts at a whole second, so only a transaction around that moment could be torn.
+        const restMs = 1_000 - BURST_MS - (Date.now() % 1_000);
+        if (acknowledged.size >= WRITES_BEFORE_LOSS && restMs > 0) await delay(restMs);
       }
     });
     await Promise.race([until("enough is written", () => acknowledged.size >= WRITES_BEFORE_LOSS), ...lanes]);

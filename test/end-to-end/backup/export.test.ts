@@ -20,6 +20,7 @@ const TableName = "orders";
 const S3Bucket = "exports";
 const cluster = useBackupCluster({ tuning: QUICK_JOBS, environment: { COVEY_ANY_EXPORT_PERIOD: "true" } });
 
+/** The reader counts the bytes of an item before compression. Text that repeats itself is cheap to store and export. */
 async function write(from: number, to: number): Promise<void> {
   for (let i = from; i < to; i++) {
     const Key = { id: { S: String(i % 150) } };
@@ -27,7 +28,7 @@ async function write(from: number, to: number): Promise<void> {
     else
       await cluster().db.putItem({
         TableName,
-        Item: { ...Key, text: { S: randomBytes(75_000).toString("hex") } },
+        Item: { ...Key, text: { S: randomBytes(250).toString("hex").repeat(300) } },
       });
   }
 }

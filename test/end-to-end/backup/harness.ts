@@ -2,6 +2,7 @@
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { paginateScan, type AttributeValue, type DynamoDB } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll } from "vitest";
 import { IS_LONG } from "../../harness/mode.js";
@@ -45,6 +46,16 @@ export function useBackupCluster(options: LocalNodesOptions = {}): () => BackupC
   });
 }
 
+/** Like `until`, but asks less and less often, down to about twice a second. It suits rounds and jobs, which take seconds. */
+function untilDone(what: string, isSo: () => Promise<boolean>, waitMs?: number): Promise<void> {
+  let pauseMs = 0;
+  return until(
+    what,
+    async () => (await isSo()) || delay((pauseMs = Math.min(pauseMs + 100, 400)), false),
+    waitMs,
+  );
+}
+
 /** Returns the earliest and the latest restorable time in Unix seconds, or undefined if there is none yet. */
 export async function windowOf(
   db: DynamoDB,
@@ -62,7 +73,7 @@ export async function enableRecovery(db: DynamoDB, TableName: string, waitMs?: n
     TableName,
     PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: true },
   });
-  await until(
+  await untilDone(
     `${TableName} can be restored`,
     async () => (await windowOf(db, TableName)) !== undefined,
     waitMs,
@@ -74,13 +85,16 @@ export async function enableRecovery(db: DynamoDB, TableName: string, waitMs?: n
 export async function untilRestorable(db: DynamoDB, TableName: string): Promise<number> {
   // A partition's clock can be a second ahead (B5).
   const second = Math.floor(Date.now() / 1000) + 2;
-  await until(`${TableName} is archived`, async () => ((await windowOf(db, TableName))?.to ?? 0) >= second);
+  await untilDone(
+    `${TableName} is archived`,
+    async () => ((await windowOf(db, TableName))?.to ?? 0) >= second,
+  );
   return second;
 }
 
 /** Resolves once a backup is AVAILABLE. Rejects if it fails. */
 export async function untilAvailable(db: DynamoDB, BackupArn: string): Promise<void> {
-  await until(`${BackupArn} is available`, async () => {
+  await untilDone(`${BackupArn} is available`, async () => {
     const { BackupStatus } = (await db.describeBackup({ BackupArn })).BackupDescription!.BackupDetails!;
     if (BackupStatus === "DELETED") throw new Error(`${BackupArn} has failed`);
     return BackupStatus === "AVAILABLE";
@@ -109,7 +123,7 @@ export async function itemsAt(db: DynamoDB, SourceTableName: string, second: num
 
 async function takeItems(db: DynamoDB, TableName: string): Promise<Item[]> {
   const isActive = async () => (await db.describeTable({ TableName })).Table!.TableStatus === "ACTIVE";
-  await until(`${TableName} is active`, isActive);
+  await untilDone(`${TableName} is active`, isActive);
   const items: Item[] = [];
   for await (const page of paginateScan({ client: db }, { TableName, ConsistentRead: true }))
     items.push(...page.Items!);

@@ -37,7 +37,7 @@ describe("backups of a table that is being written", () => {
         await mark(`after ${i}`);
         backups.push({ arn: BackupDetails!.BackupArn!, fromMs, toMs });
         // Every other backup overlaps the next one.
-        if (i % 2 === 1) await untilAvailable(db, BackupDetails!.BackupArn!);
+        if (i % 2 === 1) await log.slowUntil(untilAvailable(db, BackupDetails!.BackupArn!));
       }
       await log.writer.stop();
 

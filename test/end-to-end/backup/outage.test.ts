@@ -13,6 +13,7 @@ import type { z } from "zod";
 import type { backupStatus } from "../../../node/admin/api/backup-status-schemas.js";
 import { IS_LONG } from "../../harness/mode.js";
 import { createTable } from "../support/message-table.js";
+import { QUICK_JOBS } from "../support/use-nodes.js";
 import { until } from "../support/waiting.js";
 import { ask } from "../support/topology-admin.js";
 import { enableRecovery, itemsAt, untilRestorable, useBackupCluster } from "./harness.js";
@@ -20,10 +21,11 @@ import { aroundSecond, WriteLog } from "./write-log.js";
 
 /** Rounds are five seconds apart, so the short outage also lasts until one has failed. */
 const OUTAGE_MS = IS_LONG ? 60_000 : 0;
-const BACKLOG_BYTES = 16 * 1024 * 1024;
+const BACKLOG_BYTES = (IS_LONG ? 16 : 4) * 1024 * 1024;
 
 const { blocks, bsize } = statfsSync(tmpdir());
 const cluster = useBackupCluster({
+  tuning: QUICK_JOBS,
   environment: { COVEY_BACKUP_BACKLOG_PERCENT: ((100 * BACKLOG_BYTES) / (blocks * bsize)).toFixed(6) },
 });
 
@@ -70,7 +72,7 @@ describe("an outage of the object store that holds the backups", () => {
       await expect(db.createBackup({ TableName: "short", BackupName: "refused" })).rejects.toMatchObject({
         name: "ContinuousBackupsUnavailableException",
       });
-      await until("a round has failed", () => isLogged("archive-round"));
+      await log.slowUntil(until("a round has failed", () => isLogged("archive-round")));
       await delay(OUTAGE_MS);
       await log.writer.more(50);
     });
@@ -87,12 +89,12 @@ describe("an outage of the object store that holds the backups", () => {
   it("fails no write even if the backlog of changes overflows, but leaves a period that cannot be restored", async () => {
     const { db } = cluster();
     const log = await startWriting("long");
-    const before = await untilRestorable(db, "long");
+    const before = await log.slowUntil(untilRestorable(db, "long"));
     let inGap = 0;
     await withoutStore(async () => {
       await log.writer.more(50);
       inGap = nowSecond() + 2;
-      await until("the gap has begun", () => nowSecond() > inGap);
+      await log.slowUntil(until("the gap has begun", () => nowSecond() > inGap));
       await until("the backlog is dropped", async () => {
         // Random text, because the store compresses its rows. All writes go to one item, which keeps the table small.
         const text = { S: randomBytes(200_000).toString("base64") };
@@ -102,7 +104,7 @@ describe("an outage of the object store that holds the backups", () => {
       await db.deleteItem({ TableName: "long", Key: { id: { S: "large" } } });
       await log.writer.more(50);
     });
-    await untilRestorable(db, "long");
+    await log.slowUntil(untilRestorable(db, "long"));
     await log.writer.more(50);
     await log.writer.stop();
     const after = await untilRestorable(db, "long");

@@ -32,7 +32,11 @@ interface Transfer extends TimedWrite {
 }
 
 const random = new SeededRandom(SEED);
-const cluster = useBackupCluster({ count: 4, initialMembers: 3 });
+const cluster = useBackupCluster({
+  count: 4,
+  initialMembers: 3,
+  ...(!IS_LONG && { environment: { COVEY_PARTITIONS: "4" } }),
+});
 const accounts = TABLES.flatMap((table) =>
   Array.from({ length: ACCOUNTS_PER_TABLE }, (_, i) => `${table}/${i}`),
 );

@@ -1,10 +1,13 @@
 /** Writes items with unique ids, and notes when each write began and when it was acknowledged. */
+import { setTimeout as delay } from "node:timers/promises";
 import type { DynamoDB } from "@aws-sdk/client-dynamodb";
 import { expect } from "vitest";
+import { IS_LONG } from "../../harness/mode.js";
 import { Writer } from "../support/writer.js";
 import type { Item } from "./harness.js";
 
 const LANES = 4;
+const SLOW_PAUSE_MS = IS_LONG ? 0 : 150;
 
 /** Times are Unix milliseconds. */
 export interface TimedWrite {
@@ -40,6 +43,7 @@ export class WriteLog {
   /** The errors of all attempts. The writer retries them. */
   readonly failures: unknown[] = [];
   readonly writer: Writer;
+  #isSlow = false;
 
   /** Starts writing. Each item has the attribute `text`. */
   constructor(db: DynamoDB, TableName: string, text = () => "message") {
@@ -53,8 +57,15 @@ export class WriteLog {
         throw error;
       }
       write.acknowledgedAtMs = Date.now();
+      if (this.#isSlow) await delay(SLOW_PAUSE_MS);
     };
     this.writer = new Writer(Array.from({ length: LANES }, () => put));
+  }
+
+  /** Writes only about 20 items a second until `waiting` has settled. */
+  async slowUntil<T>(waiting: Promise<T>): Promise<T> {
+    this.#isSlow = true;
+    return await waiting.finally(() => (this.#isSlow = false));
   }
 
   expectIn(items: readonly Item[], uncertainty: Uncertainty): void {
