@@ -28,10 +28,13 @@ const INDEXED_TABLE = tableRequest("indexed", "id:S", {
 
 let directory: string;
 let programs: Program[];
+/** The first test has the default number of partitions. The others have few, which makes their nodes cheaper. */
+let environment: Record<string, string>;
 
 beforeEach(() => {
   directory = mkdtempSync(join(tmpdir(), "covey-start-"));
   programs = [];
+  environment = { COVEY_PARTITIONS: "8" };
 });
 
 afterEach(async ({ task }) => {
@@ -45,7 +48,7 @@ afterEach(async ({ task }) => {
 });
 
 function run(file: string, args: readonly string[]): Program {
-  const program = new Program(file, args);
+  const program = new Program(file, args, environment);
   programs.push(program);
   return program;
 }
@@ -77,6 +80,7 @@ async function expectOneLine(program: Program, line: RegExp): Promise<void> {
 
 describe("npm start", needs("ps"), () => {
   it("runs three nodes until Ctrl-C or SIGTERM, leaves no process, and finds its data again", async () => {
+    environment = {};
     const placement = await freePlacement(join(directory, "data"), 3);
     const endpoints = [0, 1, 2].map((i) => `http://${HOST}:${placement.httpPort + i}`);
     const first = startCluster(placement);
@@ -147,7 +151,7 @@ describe("npm start", needs("ps"), () => {
 
     const second = startCluster(placement, "--nodes", "4");
     await second.shown(/^growing from 3 to 4 nodes: node-4 will join/);
-    await second.shown(/^all partitions have moved; replicas per node: .*node-4 4\d/);
+    await second.shown(/^all partitions have moved; replicas per node: .*node-4 6$/);
     second.signal("SIGINT");
     expect(await second.ended).toBe(0);
 

@@ -89,7 +89,9 @@ describe.each([1, 3])("on %i nodes", needs("linux"), (count) => {
   const tenants = useTenants({ count });
   const { clients } = tenants;
   beforeAll(async () => {
-    for (const [operation, input] of setUpRequests()) await clients.heavy.raw(operation, input);
+    // The items with a text serve only other loads.
+    for (const [operation, input] of setUpRequests())
+      if (!("text" in ((input["Item"] ?? {}) as object))) await clients.heavy.raw(operation, input);
   });
 
   it("writes whose conditions use up their work budget do not hold up another user", async () => {
