@@ -11,6 +11,7 @@ import type { RegisterOperation } from "../../checkers/linearizability.js";
 import { SEED } from "../../harness/mode.js";
 import type { RegisterResult } from "../../simulator/log/register-machine.js";
 import type { Client, RequestOutcome } from "./clients.js";
+import type { Pace } from "./pace.js";
 import type { LoadRecord } from "./record.js";
 import { colorOf, itemOf, TABLE, valueOf } from "./table.js";
 
@@ -40,6 +41,7 @@ export interface WorkloadOptions {
 export class Workload {
   readonly #options: WorkloadOptions;
   readonly #record: LoadRecord;
+  readonly #pace: Pace | undefined;
   readonly #lanes: Promise<void>[];
   readonly #registers = Array.from({ length: REGISTERS }, (_, i) => ({ name: `r${i}-0`, uses: 0 }));
   /** The last value seen in each register, used to build conditions that have a chance of succeeding. */
@@ -57,9 +59,11 @@ export class Workload {
     witnesses: readonly Client[],
     record: LoadRecord,
     options: WorkloadOptions = {},
+    pace?: Pace,
   ) {
     this.#options = options;
     this.#record = record;
+    this.#pace = pace;
     const lanes = (
       count: number,
       pauseMs: number,
@@ -88,6 +92,7 @@ export class Workload {
     while (!this.#isStopped) {
       await turn();
       await delay(pauseMs * (this.#options.pauseFactor ?? 1) * (0.5 + random.next()));
+      await this.#pace?.turn();
     }
   }
 

@@ -5,7 +5,9 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { PutItemCommand } from "@aws-sdk/client-dynamodb";
 import { beforeAll, describe, expect, it } from "vitest";
+import { Pace } from "../../chaos/load/pace.js";
 import { needs } from "../../harness/requirements.js";
 import { untilFoundAlone } from "../support/alone.js";
 import { createMessageTable, putBySdk, sdkClient } from "../support/message-table.js";
@@ -18,6 +20,8 @@ const LANES = 12;
 const WRITES = 300;
 const VICTIM = 1;
 const OTHERS = [0, 2];
+/** The node may have files with room to spare. Items of this size use that up in seconds. */
+const LARGE = { S: "x".repeat(16_000) };
 const BALLAST_BYTES = 16 * 1024 * 1024;
 
 describe("a full disk", needs("loop disks"), () => {
@@ -31,14 +35,25 @@ describe("a full disk", needs("loop disks"), () => {
   it("makes its node exit with a one-line error; the others keep serving, and it rejoins once there is room", async () => {
     const disk = disks()[VICTIM]!;
     const clients = OTHERS.map((i) => sdkClient(nodes().http[i]!));
+    const pace = new Pace();
     const startWriter = (): Writer =>
-      new Writer(Array.from({ length: LANES }, (_, lane) => putBySdk(clients[lane % 2]!, TABLE)));
+      new Writer(Array.from({ length: LANES }, (_, lane) => pace.paced(putBySdk(clients[lane % 2]!, TABLE))));
     const writer = startWriter();
     await writer.more(WRITES);
     expect(hasBallast()).toBe(true);
     const before = nodes().log(VICTIM).length;
     disk.fill();
-    expect(await nodes().ended(VICTIM)).toBe("exit code 74");
+    const large = new Writer([
+      (id) =>
+        clients[0]!.send(
+          new PutItemCommand({
+            TableName: TABLE,
+            Item: { id: { S: id }, text: { S: `message ${id}` }, large: LARGE },
+          }),
+        ),
+    ]);
+    expect(await pace.restDuring(nodes().ended(VICTIM))).toBe("exit code 74");
+    await large.stop();
     const said = nodes().log(VICTIM).slice(before).split("\n");
     expect(said.filter((line) => line.startsWith("covey: "))).toEqual([
       expect.stringMatching(/^covey: the store failed: .*no space left on device.* \(data directory .+\)$/i),
@@ -62,7 +77,12 @@ describe("a full disk", needs("loop disks"), () => {
     const another = startWriter();
     await another.more(LANES);
     await another.stop();
-    await untilFoundAlone(nodes(), VICTIM, TABLE, [...writer.acknowledged, ...another.acknowledged]);
+    await untilFoundAlone(
+      nodes(),
+      VICTIM,
+      TABLE,
+      [writer, large, another].flatMap(({ acknowledged }) => acknowledged),
+    );
     for (const client of clients) client.destroy();
   });
 

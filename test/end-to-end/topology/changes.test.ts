@@ -2,17 +2,17 @@
  * Goal: every operator change works under load: adding a node without partitions, replacing a node under a new or the
  * same name, and removing a dead node. Each change is also canceled halfway and requested again. Without a majority,
  * changes are rejected. Method: apply the changes in sequence through the admin ports of one cluster, with all policies
- * set to manual.
+ * set to manual. The load is full while nodes are killed or partitions move, and rests while the test waits for anything else.
  */
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { TABLE } from "../../chaos/load/table.js";
 import { attempt } from "../support/one-attempt.js";
 import { until } from "../support/waiting.js";
-import { MemberLoad } from "./member-load.js";
+import { LOADED_SWEEP_MS, MemberLoad } from "./member-load.js";
 import { ask, cancelMoves, carryOut, refusalOf, untilAtRest } from "../support/topology-admin.js";
 import { TopologyWatch, type NodeView } from "../support/topology-watch.js";
-import { useNodes } from "../support/use-nodes.js";
+import { QUICK_DEATHS, useNodes } from "../support/use-nodes.js";
 
 const PARTITIONS = 16;
 const POLLS_MAX = 100;
@@ -27,8 +27,11 @@ describe("an operator", () => {
   const nodes = useNodes({
     count: 5,
     initialMembers: 3,
+    tuning: QUICK_DEATHS,
     environment: {
       COVEY_PARTITIONS: String(PARTITIONS),
+      // Copies that yield to the load are the subject of growth.test.ts and kills.test.ts.
+      COVEY_BACKGROUND_PERCENT: "100",
       COVEY_JOIN_POLICY: "manual",
       COVEY_REPLACE_POLICY: "manual",
     },
@@ -37,7 +40,7 @@ describe("an operator", () => {
   let load: MemberLoad;
   let watch: TopologyWatch;
   beforeAll(async () => {
-    watch = new TopologyWatch(nodes);
+    watch = new TopologyWatch(nodes, LOADED_SWEEP_MS);
     const endpoints = (): string[] => used.map((i) => nodes().http[i]!);
     load = await MemberLoad.start({ endpoints, clients: 2, paddingBytes: 5_000 });
   });
@@ -48,8 +51,12 @@ describe("an operator", () => {
   const view = (i: number): Promise<NodeView> => ask(admin(i), "/topology");
   const idOf = async (i: number): Promise<string> => (await view(i)).nodeId;
 
+  const restUntil = (what: string, isSo: () => Promise<boolean>) => load.restDuring(until(what, isSo));
+
   async function settle(members: readonly number[]): Promise<void> {
     const names = members.map((i) => `node-${i + 1}`);
+    // One node is cheaper to poll, and the others follow it closely.
+    await untilAtRest([admin(members[0]!)], names);
     await untilAtRest(members.map(admin), names);
     used = [...members];
     for (const { partitions } of (await view(members[0]!)).members) expect(partitions).toBeGreaterThan(0);
@@ -94,7 +101,7 @@ describe("an operator", () => {
   }
 
   it("sees that a new node has no partitions yet, previews a rebalance, and runs it", async () => {
-    await nodes().restart(3);
+    await load.restDuring(nodes().restart(3));
     await untilMember("node-4");
     const newcomer = (await view(0)).members.find(({ name }) => name === "node-4");
     expect(newcomer).toMatchObject({ state: "joining", partitions: 0 });
@@ -107,7 +114,7 @@ describe("an operator", () => {
   });
 
   it("replaces a node with a new one of another name, cancels the replacement and starts it again", async () => {
-    await nodes().restart(4);
+    await load.restDuring(nodes().restart(4));
     await untilMember("node-5");
     const request = { change: "replace", node: "node-2", successor: "node-5" };
     const [from, to] = [await idOf(1), await idOf(4)];
@@ -125,7 +132,7 @@ describe("an operator", () => {
     used = [0, 2, 3, 4];
     await carryOut(admin(0), request);
     await settle([0, 2, 3, 4]);
-    expect(await nodes().ended(1)).toBe("exit code 0");
+    expect(await load.restDuring(nodes().ended(1))).toBe("exit code 0");
   });
 
   it("can remove a dead node from the cluster, but cannot remove a live node as dead", async () => {
@@ -134,7 +141,7 @@ describe("an operator", () => {
     expect(refusal).toMatch(/^409 wrongState: node-3 .* is alive/);
     used = [0, 3, 4];
     await nodes().kill(2);
-    await until("the dead one is missed", () =>
+    await restUntil("the dead one is missed", () =>
       plan(0, request).then(
         () => true,
         () => false,
@@ -143,9 +150,9 @@ describe("an operator", () => {
     await carryOut(admin(0), request);
     await settle([0, 3, 4]);
     nodes().launch(2);
-    expect(await nodes().ended(2)).toBe("exit code 1");
+    expect(await load.restDuring(nodes().ended(2))).toBe("exit code 1");
     rmSync(nodes().dataDirectory(2), { recursive: true });
-    await nodes().restart(2);
+    await load.restDuring(nodes().restart(2));
     await carryOut(admin(2), { change: "rebalance" });
     await settle([0, 2, 3, 4]);
   });
@@ -158,7 +165,7 @@ describe("an operator", () => {
     used = [0, 2, 3];
     await carryOut(admin(0), request);
     await settle([0, 2, 3]);
-    expect(await nodes().ended(4)).toBe("exit code 0");
+    expect(await load.restDuring(nodes().ended(4))).toBe("exit code 0");
   });
 
   it("replaces a node that came back without its disk", async () => {
@@ -166,14 +173,14 @@ describe("an operator", () => {
     await nodes().kill(3);
     rmSync(nodes().dataDirectory(3), { recursive: true });
     nodes().launch(3);
-    await until("node-4 waits for an operator", async () => {
+    await restUntil("node-4 waits for an operator", async () => {
       const status = await ask<{ waitingFor: string }>(admin(3), "/status").catch(orNotListening);
       return (
         status?.waitingFor.includes("already has the name node-4: waiting for an operator to replace it") ===
         true
       );
     });
-    await until("the request is understood", () =>
+    await restUntil("the request is understood", () =>
       carryOut(admin(0), { change: "replace", node: "node-4", successor: "node-4" }).then(
         () => true,
         () => false,
@@ -187,21 +194,23 @@ describe("an operator", () => {
     used = [0];
     await Promise.all([nodes().kill(2), nodes().kill(3)]);
     let refusal = "";
-    await until("the others are missed", async () => {
+    await restUntil("the others are missed", async () => {
       const request = { change: "removeDead", node: "node-4" };
       refusal = await refusalOf(admin(0), "/topology/plan", request).catch(() => "");
       return refusal.includes("lostMajority");
     });
     expect(refusal).toContain("cannot reach");
     const { epoch } = await view(0);
-    const [rebalance, end] = await Promise.all([
-      refusalOf(admin(0), "/topology/commit", { change: "rebalance", basedOn: epoch }),
-      attempt(nodes().http[0]!, "PutItem", { TableName: TABLE, Item: { id: { S: "refused" } } }),
-    ]);
+    const [rebalance, end] = await load.restDuring(
+      Promise.all([
+        refusalOf(admin(0), "/topology/commit", { change: "rebalance", basedOn: epoch }),
+        attempt(nodes().http[0]!, "PutItem", { TableName: TABLE, Item: { id: { S: "refused" } } }),
+      ]),
+    );
     expect(rebalance).toMatch(/^50[03] /);
     expect(end.kind).not.toBe("ok");
     console.log(`${refusal}\n${rebalance}\n${JSON.stringify(end)}`);
-    await Promise.all([nodes().restart(2), nodes().restart(3)]);
+    await load.restDuring(Promise.all([nodes().restart(2), nodes().restart(3)]));
     await settle([0, 2, 3]);
   });
 

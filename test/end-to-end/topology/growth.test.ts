@@ -13,7 +13,7 @@ import { IS_LONG } from "../../harness/mode.js";
 import { MemberLoad, type MemberLoadOptions } from "./member-load.js";
 import { until } from "../support/waiting.js";
 import { carryOut, untilAtRest } from "../support/topology-admin.js";
-import { useNodes } from "../support/use-nodes.js";
+import { QUICK_DEATHS, useNodes } from "../support/use-nodes.js";
 
 interface Size {
   readonly partitions: number;
@@ -25,8 +25,9 @@ interface Size {
 }
 
 const SHORT: Size = {
-  partitions: 32,
-  steadyMs: 1_000,
+  // Enough that a join, a replacement and a decommission each have more moves than may run at a time.
+  partitions: 16,
+  steadyMs: 500,
   warmUpMs: 0,
   load: { clients: 2 },
 };
@@ -40,15 +41,23 @@ const SIZE = IS_LONG ? LONG : SHORT;
 
 describe("a cluster under load", () => {
   const environment = { COVEY_PARTITIONS: String(SIZE.partitions) };
-  const nodes = useNodes({ count: 5, initialMembers: 3, environment });
+  const nodes = useNodes({
+    count: 5,
+    initialMembers: 3,
+    environment,
+    ...(!IS_LONG && { tuning: QUICK_DEATHS }),
+  });
 
   it("loses no write while it grows from 3 to 5 nodes, replaces a dead node and shrinks back to 3", async () => {
     let used = [0, 1, 2];
     const load = await MemberLoad.start({ endpoints: () => used.map((i) => nodes().http[i]!), ...SIZE.load });
     const { stats } = load;
+    const rest = <T>(wait: Promise<T>): Promise<T> => (IS_LONG ? wait : load.restDuring(wait));
     const settle = async (members: readonly number[]): Promise<void> => {
       const admins = members.map((i) => nodes().admin[i]!);
       const names = members.map((i) => `node-${i + 1}`);
+      // One node is cheaper to poll, and the others follow it closely.
+      await untilAtRest(admins.slice(-1), names);
       await untilAtRest(admins, names);
       used = [...members];
       stats.beginStep(`${members.length} nodes, at rest`);
@@ -59,24 +68,24 @@ describe("a cluster under load", () => {
     await settle(used);
 
     stats.beginStep("3 nodes grow to 5");
-    await Promise.all([nodes().restart(3), nodes().restart(4)]);
+    await rest(Promise.all([nodes().restart(3), nodes().restart(4)]));
     await settle([0, 1, 2, 3, 4]);
 
     stats.beginStep("node-2 decommissioned");
     await carryOut(nodes().admin[0]!, { change: "decommission", node: "node-2" });
     await settle([0, 2, 3, 4]);
-    expect(await nodes().ended(1)).toBe("exit code 0");
+    expect(await rest(nodes().ended(1))).toBe("exit code 0");
 
     stats.beginStep("node-1 killed and replaced");
     await nodes().kill(0);
     rmSync(nodes().dataDirectory(0), { recursive: true });
-    await nodes().restart(0);
+    await rest(nodes().restart(0));
     await settle([0, 2, 3, 4]);
 
     stats.beginStep("node-4 decommissioned");
     await carryOut(nodes().admin[2]!, { change: "decommission", node: "node-4" });
     await settle([0, 2, 4]);
-    expect(await nodes().ended(3)).toBe("exit code 0");
+    expect(await rest(nodes().ended(3))).toBe("exit code 0");
 
     await until("enough requests have succeeded", () => stats.successes > 500);
     await load.stop();

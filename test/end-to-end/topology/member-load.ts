@@ -1,6 +1,7 @@
 /** Runs the workload and the checks of test/chaos against a cluster whose members change. */
 import { setTimeout as delay } from "node:timers/promises";
 import { HttpClient, type Client, type RequestOutcome } from "../../chaos/load/clients.js";
+import { Pace } from "../../chaos/load/pace.js";
 import { LoadRecord } from "../../chaos/load/record.js";
 import { createTable } from "../../chaos/load/table.js";
 import { checkWebhook, judge } from "../../chaos/load/verdict.js";
@@ -11,6 +12,9 @@ import { LoadStats } from "./load-stats.js";
 const AVOID_MS = 1_000;
 const FAILURE_PAUSE_MS = 15;
 
+/** A pause for a `TopologyWatch`. Under load, the steps of moves are half a second apart (S25), so several sweeps see each. */
+export const LOADED_SWEEP_MS = 125;
+
 export interface MemberLoadOptions extends WorkloadOptions {
   /** Returns the endpoints to use. Called before every request. */
   readonly endpoints: () => readonly string[];
@@ -20,6 +24,7 @@ export interface MemberLoadOptions extends WorkloadOptions {
 
 export class MemberLoad {
   readonly stats = new LoadStats();
+  readonly #pace = new Pace();
   readonly #record = new LoadRecord();
   readonly #endpoints: () => readonly string[];
   readonly #avoidedUntilMs = new Map<string, number>();
@@ -35,7 +40,13 @@ export class MemberLoad {
   private constructor(options: MemberLoadOptions) {
     this.#endpoints = options.endpoints;
     const client: Client = { protocol: "HTTP", send: (...request) => this.#sendOnce(request), close() {} };
-    this.#workload = new Workload(Array<Client>(options.clients).fill(client), [], this.#record, options);
+    const clients = Array<Client>(options.clients).fill(client);
+    this.#workload = new Workload(clients, [], this.#record, options, this.#pace);
+  }
+
+  /** See `Pace`. */
+  restDuring<T>(wait: Promise<T>): Promise<T> {
+    return this.#pace.restDuring(wait);
   }
 
   /** Resolves once no request is in flight. */
@@ -66,6 +77,7 @@ export class MemberLoad {
     if (end.kind === "failed") {
       this.#avoidedUntilMs.set(endpoint, calledMs + AVOID_MS);
       await delay(FAILURE_PAUSE_MS);
+      await this.#pace.turn();
     }
     return end;
   }
