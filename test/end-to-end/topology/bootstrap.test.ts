@@ -9,6 +9,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { SeededRandom, shuffle } from "../../../core/random.js";
 import { SEED } from "../../harness/mode.js";
 import { LocalNodes, type LocalNodesOptions } from "../../support/local-nodes.js";
+import { useNodes } from "../support/use-nodes.js";
 import { until } from "../support/waiting.js";
 import { untilAtRest } from "../support/topology-admin.js";
 
@@ -35,12 +36,6 @@ async function prepare(options: LocalNodesOptions = {}): Promise<LocalNodes> {
 async function prepareBeside(cluster: LocalNodes, options: LocalNodesOptions): Promise<LocalNodes> {
   const nodes = await prepare(options);
   copyFileSync(cluster.secretFile, nodes.secretFile);
-  return nodes;
-}
-
-async function start(options: LocalNodesOptions = {}): Promise<LocalNodes> {
-  const nodes = await LocalNodes.start({ environment: ENVIRONMENT, ...options });
-  fixtures.push(nodes);
   return nodes;
 }
 
@@ -83,43 +78,51 @@ describe("three nodes that bootstrap a cluster with --expect 3", () => {
     expect(await clusterIdsNow(nodes, [0, 1, 2])).toHaveLength(1);
   });
 
-  it("are still the same cluster after all are stopped, one is wiped, and all are restarted", async () => {
-    const nodes = await start();
-    const before = await clusterIdsNow(nodes, [0, 1, 2]);
-    expect(before).toHaveLength(1);
-    await nodes.stopAll();
-    rmSync(nodes.dataDirectory(0), { recursive: true });
-    for (const i of shuffle(random, [0, 1, 2])) nodes.launch(i);
-    for (const i of [0, 1, 2]) await nodes.untilReady(i);
-    await untilAtRest(nodes.admin, NAMES);
-    expect(await clusterIdsNow(nodes, [0, 1, 2])).toEqual(before);
-  });
+  // The first two tests end with the same cluster at rest, so the next can go on with it.
+  describe("once they have formed it", () => {
+    const formed = useNodes({ environment: ENVIRONMENT });
 
-  it("form no second cluster when two of them are wiped, and say that an operator must decide", async () => {
-    const nodes = await start();
-    const before = await clusterIdsNow(nodes, [0, 1, 2]);
-    await nodes.stopAll();
-    for (const i of [0, 1]) rmSync(nodes.dataDirectory(i), { recursive: true });
-    for (const i of [0, 1, 2]) nodes.launch(i);
-    for (const i of [0, 1]) await untilWaitingFor(nodes, i, "an operator must decide");
-    await untilWaitingFor(nodes, 2, "");
-    expect(await clusterIdsNow(nodes, [0, 1, 2])).toEqual(before);
-  });
+    it("are still the same cluster after all are stopped, one is wiped, and all are restarted", async () => {
+      const nodes = formed();
+      const before = await clusterIdsNow(nodes, [0, 1, 2]);
+      expect(before).toHaveLength(1);
+      await nodes.stopAll();
+      rmSync(nodes.dataDirectory(0), { recursive: true });
+      for (const i of shuffle(random, [0, 1, 2])) nodes.launch(i);
+      for (const i of [0, 1, 2]) await nodes.untilReady(i);
+      await untilAtRest(nodes.admin, NAMES);
+      expect(await clusterIdsNow(nodes, [0, 1, 2])).toEqual(before);
+    });
 
-  it("let a node whose disk was wiped rejoin as its own replacement", async () => {
-    const nodes = await start();
-    const before = await clusterIdsNow(nodes, [0, 1, 2]);
-    await nodes.kill(0);
-    rmSync(nodes.dataDirectory(0), { recursive: true });
-    await nodes.restart(0);
-    await untilAtRest(nodes.admin, NAMES);
-    expect(await clusterIdsNow(nodes, [0, 1, 2])).toEqual(before);
+    it("let a node whose disk was wiped rejoin as its own replacement", async () => {
+      const nodes = formed();
+      const before = await clusterIdsNow(nodes, [0, 1, 2]);
+      await nodes.kill(0);
+      rmSync(nodes.dataDirectory(0), { recursive: true });
+      await nodes.restart(0);
+      await untilAtRest(nodes.admin, NAMES);
+      expect(await clusterIdsNow(nodes, [0, 1, 2])).toEqual(before);
+    });
+
+    it("form no second cluster when two of them are wiped, and say that an operator must decide", async () => {
+      const nodes = formed();
+      const before = await clusterIdsNow(nodes, [0, 1, 2]);
+      await nodes.stopAll();
+      for (const i of [0, 1]) rmSync(nodes.dataDirectory(i), { recursive: true });
+      for (const i of [0, 1, 2]) nodes.launch(i);
+      for (const i of [0, 1]) await untilWaitingFor(nodes, i, "an operator must decide");
+      await untilWaitingFor(nodes, 2, "");
+      expect(await clusterIdsNow(nodes, [0, 1, 2])).toEqual(before);
+    });
   });
 });
 
 describe("a node that tries to join", () => {
+  // Every test checks that the cluster has kept its members, so they can share it.
+  const shared = useNodes({ environment: ENVIRONMENT });
+
   it("that belongs to another cluster is refused with a log line that names the cluster, and both keep running", async () => {
-    const cluster = await start();
+    const cluster = shared();
     const before = await clusterIdsNow(cluster, [0, 1, 2]);
     let flags = ["--name", "outsider"];
     const outsider = await prepareBeside(cluster, { count: 1, wrapper: () => withArguments(...flags) });
@@ -140,7 +143,7 @@ describe("a node that tries to join", () => {
   });
 
   it("whose name is in use reports which node has it, and does not disturb that node", async () => {
-    const cluster = await start();
+    const cluster = shared();
     const seed = `127.0.0.1:${cluster.gossipPort(0)}`;
     const outsider = await prepareBeside(cluster, {
       count: 1,
@@ -152,16 +155,16 @@ describe("a node that tries to join", () => {
   });
 
   it("that expects a different cluster name reports the mismatch and does not bootstrap a cluster", async () => {
-    const cluster = await start();
+    const cluster = shared();
     const seed = `127.0.0.1:${cluster.gossipPort(0)}`;
     const outsider = await prepareBeside(cluster, {
       count: 1,
-      wrapper: () => withArguments("--name", "outsider", "--seeds", seed, "--cluster-name", "other"),
+      wrapper: () => withArguments("--name", "stranger", "--seeds", seed, "--cluster-name", "other"),
     });
     outsider.launch(0);
     await untilWaitingFor(outsider, 0, 'the cluster has clusterName "covey", not "other"');
     expect(await clusterIdsNow(outsider, [0])).toEqual([]);
-    expect((await membersOf(cluster, 0)).filter((name) => name !== "outsider")).toEqual(NAMES);
+    expect((await membersOf(cluster, 0)).filter((name) => name !== "stranger")).toEqual(NAMES);
   });
 });
 

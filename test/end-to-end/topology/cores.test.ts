@@ -1,6 +1,7 @@
 /**
  * Goal: with several nodes on each of three machines, a machine can fail without a loss (S16, S17).
- * Method: three secured `covey start --cores 2`, and writers on all three DynamoDB ports from start to end.
+ * Method: three secured `covey start --cores 2`, and writers on all three DynamoDB ports from start to end. They rest while the
+ * test waits for nodes and moves, and are at full speed whenever a node is stopped or killed.
  */
 import { readFileSync, rmSync } from "node:fs";
 import { Agent } from "node:https";
@@ -11,6 +12,7 @@ import { administratorKey } from "../../../access/secret/administrator.js";
 import { parseSecrets } from "../../../access/secret/cluster-secret.js";
 import { authorityCertificates } from "../../../access/tls/authority.js";
 import { ensureSecretFile } from "../../../node/security/secret-file.js";
+import { Pace } from "../../chaos/load/pace.js";
 import { TemporaryDirectory } from "../../support/guard.js";
 import { MAIN } from "../../support/local-nodes.js";
 import { CoresMachine } from "../support/cores-machine.js";
@@ -24,6 +26,7 @@ const LANES = 8;
 const WRITES_BETWEEN = 200;
 const SIX = ["a", "a-core2", "b", "b-core2", "c", "c-core2"];
 
+const pace = new Pace();
 let directory: TemporaryDirectory;
 let secretFile: string;
 let machines: [CoresMachine, CoresMachine, CoresMachine, CoresMachine];
@@ -68,7 +71,7 @@ function start(machine: CoresMachine, cores: number): void {
 
 /** Waits for these members, and checks that each partition and the system group have one node on each of three machines. */
 async function expectSpread(names: readonly string[]): Promise<void> {
-  const { members, partitions, warnings } = await machines[0].untilMembers(names);
+  const { members, partitions, warnings } = await pace.restDuring(machines[0].untilMembers(names));
   const machineOf = (nodeId: string) => members.find((member) => member.nodeId === nodeId)!.machine;
   const voters = members.filter(({ votes }) => votes).map(({ nodeId }) => nodeId);
   for (const nodeIds of [voters, ...partitions.map(({ replicas }) => replicas)])
@@ -88,7 +91,7 @@ it("with two nodes per machine, no machine gets two replicas of a partition or t
   // Each attempt goes to the next machine, as with a load balancer that has no health checks.
   let turn = 0;
   const put = (id: string) => putBySdk(clients[turn++ % clients.length]!, TABLE)(id);
-  writer = new Writer(Array.from({ length: LANES }, () => put));
+  writer = new Writer(Array.from({ length: LANES }, () => pace.paced(put)));
   await writer.more(WRITES_BETWEEN);
 });
 
@@ -97,17 +100,17 @@ it("no acknowledged write is lost when a machine is killed, and it gets replicas
   await b.stop("SIGKILL");
   rmSync(b.place.data, { recursive: true });
   await writer.more(WRITES_BETWEEN);
-  await expectAllWrites(clients[0]!);
+  await pace.restDuring(expectAllWrites(clients[0]!));
   start(b, 2);
-  await b.untilReady();
+  await pace.restDuring(b.untilReady());
   await expectSpread(SIX);
 });
 
 it("a machine that runs several nodes restarts one that crashes, without restarting the others", async () => {
   const [, , c] = machines;
   process.kill(c.pidsOf("c-core2")[0]!, "SIGKILL");
-  await until("the node is restarted", () => c.pidsOf("c-core2").length === 2);
-  await c.untilReady();
+  await pace.restDuring(until("the node is restarted", () => c.pidsOf("c-core2").length === 2));
+  await pace.restDuring(c.untilReady());
   expect(c.pidsOf("c")).toHaveLength(1);
   await writer.more(WRITES_BETWEEN);
 });
@@ -117,11 +120,14 @@ it("raising --cores on a machine adds a node to the cluster, and lowering it dec
   expect(await c.stop()).toBe(0);
   start(c, 3);
   await expectSpread([...SIX, "c-core3"]);
+  await writer.more(LANES);
   expect(await c.stop()).toBe(0);
   start(c, 1);
   await expectSpread(SIX.slice(0, -1));
-  await until("their directories are deleted", () => c.coreDirectories().join() === "core-1");
-  await c.untilReady();
+  await pace.restDuring(
+    until("their directories are deleted", () => c.coreDirectories().join() === "core-1"),
+  );
+  await pace.restDuring(c.untilReady());
 });
 
 it("covey decommission with a machine's name removes all its nodes, which exit cleanly and cannot rejoin", async () => {
@@ -129,10 +135,10 @@ it("covey decommission with a machine's name removes all its nodes, which exit c
   start(d, 1);
   await expectSpread([...SIX.slice(0, -1), "d"]);
   const admin = ["--admin", `https://127.0.0.1:${a.place.adminPort}`, "--cluster-secret-file", secretFile];
-  expect(await new Program(MAIN, ["decommission", "b", "--yes", ...admin]).ended).toBe(0);
+  expect(await pace.restDuring(new Program(MAIN, ["decommission", "b", "--yes", ...admin]).ended)).toBe(0);
   expect(await b.program.ended).toBe(0);
   start(b, 2);
-  expect(await b.program.ended).toBe(1);
+  expect(await pace.restDuring(b.program.ended)).toBe(1);
   expect(b.pidsOf("b-core2")).toEqual([]);
   await expectSpread(["a", "a-core2", "c", "d"]);
 });

@@ -10,7 +10,7 @@ import { SeededRandom } from "../../../core/random.js";
 import { IS_LONG, SEED } from "../../harness/mode.js";
 import { ROLES, STEPS } from "./move-moment.js";
 import { MoveStrikes, type Strike } from "./move-strikes.js";
-import { MemberLoad } from "./member-load.js";
+import { LOADED_SWEEP_MS, MemberLoad } from "./member-load.js";
 import { TopologyWatch } from "../support/topology-watch.js";
 import { useNodes } from "../support/use-nodes.js";
 
@@ -35,8 +35,9 @@ const chosen = IS_LONG ? strikes : strikes.slice(0, SHORT);
 const spare = strikes.slice(chosen.length);
 
 describe("a cluster under load that moves partitions between nodes", () => {
-  // The data keeps growing in the long run, so throttled copies (S25) would eventually time out.
-  const pace = IS_LONG && { COVEY_BACKGROUND_PERCENT: "100" };
+  // The data grows for as long as copies take. So they yield less than by default (S25), and in the long run, where they
+  // would eventually time out, not at all.
+  const pace = { COVEY_BACKGROUND_PERCENT: IS_LONG ? "100" : "70" };
   const nodes = useNodes({ count: 4, environment: { COVEY_PARTITIONS: "16", ...pace } });
   let load: MemberLoad;
   let watch: TopologyWatch;
@@ -44,7 +45,7 @@ describe("a cluster under load that moves partitions between nodes", () => {
   /** Set after a test fails, because the cluster's state is then unknown. */
   let broken = false;
   beforeAll(async () => {
-    watch = new TopologyWatch(nodes);
+    watch = new TopologyWatch(nodes, LOADED_SWEEP_MS);
     moves = new MoveStrikes(nodes(), watch, () => random.next());
     load = await MemberLoad.start({
       endpoints: () => moves.members.map((i) => nodes().http[i]!),

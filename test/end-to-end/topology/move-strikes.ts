@@ -5,11 +5,12 @@
  */
 import { rmSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
+import { adminPage } from "../../support/admin-page.js";
 import type { LocalNodes } from "../../support/local-nodes.js";
 import { isStillAt, momentsOf, type Moment, type Role, type Step } from "./move-moment.js";
-import { WAIT_MS } from "../support/waiting.js";
+import { until, WAIT_MS } from "../support/waiting.js";
 import { cancelMoves, carryOut } from "../support/topology-admin.js";
-import type { Sweep, TopologyWatch } from "../support/topology-watch.js";
+import { TopologyWatch, type Sweep } from "../support/topology-watch.js";
 
 /** Number of extra topology polls after a change ends. Some steps, such as a voter change, only happen afterward. */
 const QUIET_SWEEPS = 10;
@@ -30,6 +31,7 @@ export class MoveStrikes {
   /** The node that is currently decommissioned. */
   #outside: number | undefined;
 
+  /** `watch` may be slow. A second one, which is quick enough to catch the briefest step, runs until each kill. */
   constructor(nodes: LocalNodes, watch: TopologyWatch, random: () => number) {
     this.#nodes = nodes;
     this.#watch = watch;
@@ -54,11 +56,16 @@ export class MoveStrikes {
       rmSync(this.#nodes.dataDirectory(subject), { recursive: true, force: true });
       this.#nodes.launch(subject);
       this.members = all;
-    } else {
-      await carryOut(this.#adminOf(after[0]!), change);
+      await until(`node-${subject + 1} listens`, () => this.#listens(subject));
     }
-
-    const moment = await this.#strike(strike, after);
+    const quickWatch = new TopologyWatch(() => this.#nodes);
+    let moment: Moment | undefined;
+    try {
+      if (!comesIn) await carryOut(this.#adminOf(after[0]!), change);
+      moment = await this.#strike(quickWatch, strike, after);
+    } finally {
+      await quickWatch.stop();
+    }
     if (moment !== undefined) {
       await delay(500 + 1_500 * this.#random());
       const survivor = this.members.find((i) => i !== moment.victim)!;
@@ -95,13 +102,17 @@ export class MoveStrikes {
   }
 
   /** Waits for the strike's step and kills the victim. Returns undefined if the change ends first. */
-  async #strike({ step, role }: Strike, after: readonly number[]): Promise<Moment | undefined> {
+  async #strike(
+    watch: TopologyWatch,
+    { step, role }: Strike,
+    after: readonly number[],
+  ): Promise<Moment | undefined> {
     const deadlineMs = performance.now() + WAIT_MS;
     for (let quiet = 0; quiet < QUIET_SWEEPS;) {
-      const sweep = await this.#watch.next();
-      const moments = momentsOf(this.#watch, sweep, step, role);
+      const sweep = await watch.next();
+      const moments = momentsOf(watch, sweep, step, role);
       const moment = moments[Math.floor(this.#random() * moments.length)];
-      if (moment !== undefined && (await this.#killIfStillAt(moment))) return moment;
+      if (moment !== undefined && (await this.#killIfStillAt(watch, moment))) return moment;
       quiet = this.#isAtRest(sweep, after, after) ? quiet + 1 : 0;
       if (performance.now() > deadlineMs) throw notAtRest(sweep);
     }
@@ -112,19 +123,19 @@ export class MoveStrikes {
    * Freezes the victim, and kills it if the move is still at the same step. Otherwise thaws it and returns false.
    * Freezing stalls everything that depends on the victim, so the other nodes show whether the step has already passed.
    */
-  async #killIfStillAt(moment: Moment): Promise<boolean> {
+  async #killIfStillAt(watch: TopologyWatch, moment: Moment): Promise<boolean> {
     if (!this.#nodes.isRunning(moment.victim)) return false;
     const thaw = this.#nodes.freeze([moment.victim]);
-    this.#watch.ignore(moment.victim);
+    watch.ignore(moment.victim);
     try {
-      if (!isStillAt(moment, await this.#watch.next())) {
+      if (!isStillAt(moment, await watch.next())) {
         thaw();
         return false;
       }
       await this.#nodes.kill(moment.victim);
       return true;
     } finally {
-      this.#watch.ignore(undefined);
+      watch.ignore(undefined);
     }
   }
 
@@ -153,6 +164,14 @@ export class MoveStrikes {
         (names.length === 0 ||
           (view.members.every(({ state }) => state === "active") &&
             JSON.stringify(view.members.map(({ name }) => name).toSorted()) === wanted)),
+    );
+  }
+
+  /** A node opens its admin port before it asks to join. */
+  #listens(i: number): Promise<boolean> {
+    return adminPage(`${this.#adminOf(i)}/livez`).then(
+      () => true,
+      () => false,
     );
   }
 

@@ -9,6 +9,7 @@ import { DynamoDBClient, GetItemCommand } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { CoveyClient } from "../../../client/index.js";
 import { CLUSTER_VERSIONS, VERSION } from "../../../core/version.js";
+import { Pace } from "../../chaos/load/pace.js";
 import type { TemporaryDirectory } from "../../support/guard.js";
 import { MAIN } from "../../support/local-nodes.js";
 import { buildPatched } from "../../support/patched-build.js";
@@ -22,7 +23,9 @@ import { NEW_FORMATS, NEXT_RELEASE, NEXT_RELEASE_PATCHES, NEXT_VERSION } from ".
 const TABLE = "messages";
 const MEMBERS = [0, 1, 2];
 const NEWCOMER = 3;
-const WRITES_BETWEEN = 200;
+/** Four for each partition. More follow while the next node is drained. */
+const WRITES_BETWEEN = 64;
+const WRITES_AFTER_FINISH = 200;
 
 const programs = [MAIN, MAIN, MAIN, MAIN];
 const nodes = useNodes({
@@ -31,6 +34,12 @@ const nodes = useNodes({
   environment: { COVEY_PARTITIONS: "16", COVEY_BALLAST_SIZE: "0" },
   program: (i) => programs[i]!,
 });
+
+/**
+ * The load is full while a node is drained and stopped, after each start, and while the upgrade is finished. Otherwise the SDK's
+ * lanes rest. The load balancer keeps them from a starting node anyway, whereas CoveyClient's lanes reach it, and never rest.
+ */
+const pace = new Pace();
 
 let build: TemporaryDirectory;
 beforeAll(async () => void (build = await buildPatched(NEXT_RELEASE_PATCHES)));
@@ -68,7 +77,9 @@ it("a cluster under load is upgraded, rolled back and upgraded for good with no 
     expect([Item?.["id"]?.S, ConsumedCapacity?.CapacityUnits]).toEqual([id, 1]);
   };
   const writer = new Writer(
-    [...Array<Put>(6).fill(putAndRead), ...Array<Put>(2).fill(putByCovey(covey, TABLE))].map(watched),
+    [...Array<Put>(6).fill(pace.paced(putAndRead)), ...Array<Put>(2).fill(putByCovey(covey, TABLE))].map(
+      watched,
+    ),
   );
 
   const restart = async (members: readonly number[], program: string): Promise<void> => {
@@ -76,7 +87,7 @@ it("a cluster under load is upgraded, rolled back and upgraded for good with no 
       await run(i, "drain");
       expect(await nodes().kill(i, "SIGTERM")).toBe("exit code 0");
       programs[i] = program;
-      await nodes().restart(i);
+      await start(i);
       await writer.more(WRITES_BETWEEN);
     }
   };
@@ -84,28 +95,34 @@ it("a cluster under load is upgraded, rolled back and upgraded for good with no 
 
   await writer.more(WRITES_BETWEEN);
   await restart([0], next);
-  expect(await run(1, "upgrade status")).toContain(`${NEXT_RELEASE} on node-1; ${VERSION} on node-2, node-3`);
-  expect(await run(0, "upgrade finish --yes", 1)).toMatch(/node-\d runs Covey .* Nothing was changed/);
+  expect(await pace.restDuring(run(1, "upgrade status"))).toContain(
+    `${NEXT_RELEASE} on node-1; ${VERSION} on node-2, node-3`,
+  );
+  expect(await pace.restDuring(run(0, "upgrade finish --yes", 1))).toMatch(
+    /node-\d runs Covey .* Nothing was changed/,
+  );
   await restart([1, 2], next);
-  expect(await run(0, "status")).toContain("so you can roll back");
+  expect(await pace.restDuring(run(0, "status"))).toContain("so you can roll back");
 
   await restart(MEMBERS, MAIN);
-  expect(await run(0, "upgrade finish --yes")).toContain("nothing to finish");
+  expect(await pace.restDuring(run(0, "upgrade finish --yes"))).toContain("nothing to finish");
   await restart(MEMBERS, next);
 
   // A member that is down blocks the upgrade, and the attempt leaves the way back open.
   await run(2, "drain");
   await nodes().kill(2, "SIGTERM");
-  expect(await run(0, "upgrade finish --yes", 1)).toMatch(/no reply from node-3.* Nothing was changed/);
+  expect(await pace.restDuring(run(0, "upgrade finish --yes", 1))).toMatch(
+    /no reply from node-3.* Nothing was changed/,
+  );
   const snapshot = join(nodes().directory, "snapshot");
   cpSync(nodes().dataDirectory(2), snapshot, { recursive: true });
-  await nodes().restart(2);
+  await start(2);
   await restart([0], MAIN);
   await restart([0], next);
   expect(formatsRead()).toEqual([]);
 
   expect(await run(1, "upgrade finish --yes")).toContain(`The cluster is at version ${NEXT_VERSION}.`);
-  await writer.more(WRITES_BETWEEN);
+  await writer.more(WRITES_AFTER_FINISH);
   expect(formatsRead()).toEqual(NEW_FORMATS);
 
   await run(0, "drain");
@@ -113,7 +130,7 @@ it("a cluster under load is upgraded, rolled back and upgraded for good with no 
   const before = checksumsOf(nodes().dataDirectory(0));
   programs[0] = MAIN;
   nodes().launch(0);
-  expect(await nodes().ended(0)).toBe("exit code 1");
+  expect(await pace.restDuring(nodes().ended(0))).toBe("exit code 1");
   expect(nodes().log(0)).toMatch(
     new RegExp(
       `needs cluster version ${NEXT_VERSION}, but Covey ${VERSION} .*: start Covey ${NEXT_RELEASE} or newer\n$`,
@@ -121,15 +138,17 @@ it("a cluster under load is upgraded, rolled back and upgraded for good with no 
   );
   expect(checksumsOf(nodes().dataDirectory(0))).toEqual(before);
   programs[0] = next;
-  await nodes().restart(0);
+  await start(0);
 
   nodes().launch(NEWCOMER);
-  await expect
-    .poll(() => nodes().log(NEWCOMER))
-    .toContain(`the cluster needs version ${NEXT_VERSION}, but Covey ${VERSION}`);
+  await pace.restDuring(
+    expect
+      .poll(() => nodes().log(NEWCOMER))
+      .toContain(`the cluster needs version ${NEXT_VERSION}, but Covey ${VERSION}`),
+  );
   await nodes().kill(NEWCOMER, "SIGTERM");
   programs[NEWCOMER] = next;
-  await nodes().restart(NEWCOMER);
+  await start(NEWCOMER);
   await writer.more(WRITES_BETWEEN);
 
   await writer.stop();
@@ -149,9 +168,13 @@ it("a cluster under load is upgraded, rolled back and upgraded for good with no 
     .toContain("other nodes are at a different cluster version");
   await nodes().kill(2, "SIGTERM");
   programs[2] = next;
-  await nodes().restart(2);
+  await start(2);
   expect(await missing(sdk, TABLE, writer.acknowledged, { consistent: true })).toEqual([]);
 });
+
+function start(i: number): Promise<void> {
+  return pace.restDuring(nodes().restart(i));
+}
 
 /** Runs a command of this build against node `i`, checks its exit code, and resolves to what it printed. */
 async function run(i: number, command: string, exitCode = 0): Promise<string> {
