@@ -1,9 +1,13 @@
 /** Checks that all hints have drained and all replicas match once the cluster has healed. */
+import { setTimeout as delay } from "node:timers/promises";
 import { checkHintsDrained } from "../checkers/hints.js";
 import { InvariantViolation } from "../checkers/violation.js";
 import { metricOf } from "../end-to-end/support/metrics.js";
 import { until } from "../end-to-end/support/waiting.js";
 import type { Cluster } from "./cluster/cluster.js";
+
+/** A page of metrics is dear, and the scrubs take a whole interval. */
+const SCRUB_POLL_MS = 1_000;
 
 /** Runs the checks and resolves to a summary. Rejects with the first violation. */
 export async function checkAtRest(
@@ -26,10 +30,10 @@ export async function checkAtRest(
     await untilNone(name);
 
   const scrubs = await total("covey_scrubs_total");
-  await until(
-    "all partitions are compared anew",
-    async () => (await total("covey_scrubs_total")) >= scrubs + partitions,
-  );
+  await until("all partitions are compared anew", async () => {
+    await delay(SCRUB_POLL_MS);
+    return (await total("covey_scrubs_total")) >= scrubs + partitions;
+  });
   for (const name of ["covey_scrub_rows_different_total", "covey_index_rows_wrong_total"]) {
     const rows = await total(name);
     if (rows > 0) throw new InvariantViolation("I6", `${name} is ${rows}`);

@@ -4,6 +4,7 @@
  * library delays or fails the syncs of Node.js and RocksDB at run time.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { Pace } from "../../chaos/load/pace.js";
 import { needs } from "../../harness/requirements.js";
 import { SyncShim } from "../../support/sync-shim.js";
 import { untilFoundAlone } from "../support/alone.js";
@@ -51,8 +52,9 @@ describe("disk syncs", needs("gcc"), () => {
 
   it("that fail on one node make it exit with a one-line error; the others keep serving, and it can rejoin", async () => {
     const clients = [0, 2].map((i) => sdkClient(nodes().http[i]!));
+    const pace = new Pace();
     const writer = new Writer(
-      Array.from({ length: LANES }, (_, lane) => putBySdk(clients[lane % 2]!, TABLE)),
+      Array.from({ length: LANES }, (_, lane) => pace.paced(putBySdk(clients[lane % 2]!, TABLE))),
     );
     await writer.more(WRITES);
     const logBytes = nodes().log(1).length;
@@ -66,13 +68,13 @@ describe("disk syncs", needs("gcc"), () => {
     ]);
     expect(said.filter((line) => line.includes('"level":"fatal"'))).toHaveLength(1);
     await writer.more(WRITES);
-    await expect(nodes().restart(1)).rejects.toThrow(
+    await expect(pace.restDuring(nodes().restart(1))).rejects.toThrow(
       /exit code 1\): .+ cannot be written: .*Input\/output error/,
     );
     await nodes().ended(1);
 
     shim.control(1, {});
-    await nodes().restart(1);
+    await pace.restDuring(nodes().restart(1));
     await writer.more(LANES);
     await writer.stop();
     await untilFoundAlone(nodes(), 1, TABLE, writer.acknowledged);

@@ -4,6 +4,7 @@
  * freeze its file system, so that every write blocks instead of failing.
  */
 import { beforeAll, describe, expect, it } from "vitest";
+import { Pace } from "../../chaos/load/pace.js";
 import { needs } from "../../harness/requirements.js";
 import { adminPage } from "../../support/admin-page.js";
 import { untilFoundAlone } from "../support/alone.js";
@@ -39,8 +40,10 @@ describe("a frozen disk", needs("loop disks"), () => {
 
   it("makes its node unready and moves leadership to other nodes, and the node recovers when the disk responds", async () => {
     const clients = OTHERS.map((i) => sdkClient(nodes().http[i]!));
+    const pace = new Pace();
+    const restUntil = (what: string, isSo: () => Promise<boolean>) => pace.restDuring(until(what, isSo));
     const writer = new Writer(
-      Array.from({ length: LANES }, (_, lane) => putBySdk(clients[lane % 2]!, TABLE)),
+      Array.from({ length: LANES }, (_, lane) => pace.paced(putBySdk(clients[lane % 2]!, TABLE))),
     );
     const client = sdkClient(nodes().http[VICTIM]!);
     await writer.more(WRITES);
@@ -52,11 +55,11 @@ describe("a frozen disk", needs("loop disks"), () => {
     disks()[VICTIM]!.freeze();
     try {
       await writer.more(WRITES);
-      await until("the others lead", async () => {
+      await restUntil("the others lead", async () => {
         const each = (await Promise.all(OTHERS.map((i) => nodes().status(i)))) as Status[];
         return each.every((status) => status.partitions.every(({ leader }) => leader !== node.nodeId));
       });
-      await until("it is not live", async () => (await page("livez")).status === 503);
+      await restUntil("it is not live", async () => (await page("livez")).status === 503);
       const readiness = await page("readyz");
       expect(readiness.status).toBe(503);
       expect(await readiness.text()).toMatch(/the disk has not responded for \d+ ms/);
@@ -72,8 +75,8 @@ describe("a frozen disk", needs("loop disks"), () => {
     console.log(
       `frozen disk: no write was acknowledged for ${writer.gapMsMax.toFixed()} ms, the slowest took ${writer.writeMsMax.toFixed()} ms`,
     );
-    await until("it is ready again", async () => (await page("readyz")).status === 200);
-    await until("it is live again", async () => (await page("livez")).status === 200);
+    await restUntil("it is ready again", async () => (await page("readyz")).status === 200);
+    await restUntil("it is live again", async () => (await page("livez")).status === 200);
     await writer.more(LANES);
     await writer.stop();
     expect(nodes().pid(VICTIM)).toBe(pid);

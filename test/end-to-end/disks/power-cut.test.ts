@@ -5,6 +5,7 @@
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { IS_LONG } from "../../harness/mode.js";
+import { Pace } from "../../chaos/load/pace.js";
 import { needs } from "../../harness/requirements.js";
 import { untilFoundAlone } from "../support/alone.js";
 import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
@@ -24,6 +25,7 @@ describe("a power cut", needs("loop disks"), () => {
     environment: { COVEY_PARTITIONS: "8", COVEY_BALLAST_SIZE: "0" },
     disk: (i) => disks()[i]!.path,
   });
+  const pace = new Pace();
   const acknowledged: string[] = [];
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
   afterAll(() => console.log(`${acknowledged.length} acknowledged writes were all found`));
@@ -36,8 +38,8 @@ describe("a power cut", needs("loop disks"), () => {
       await writer.more(WRITES);
       await cutPower([victim]);
       await writer.more(WRITES);
-      await disks()[victim]!.restorePower();
-      await nodes().restart(victim);
+      await pace.restDuring(disks()[victim]!.restorePower());
+      await pace.restDuring(nodes().restart(victim));
       await writer.more(LANES);
       await writer.stop();
       acknowledged.push(...writer.acknowledged);
@@ -50,8 +52,8 @@ describe("a power cut", needs("loop disks"), () => {
       const writer = startWriter([0, 1, 2]);
       await writer.more(WRITES);
       await cutPower([0, 1, 2]);
-      for (const disk of disks()) await disk.restorePower();
-      await nodes().startAll();
+      for (const disk of disks()) await pace.restDuring(disk.restorePower());
+      await pace.restDuring(nodes().startAll());
       await writer.more(LANES);
       await writer.stop();
       acknowledged.push(...writer.acknowledged);
@@ -62,7 +64,9 @@ describe("a power cut", needs("loop disks"), () => {
   function startWriter(targets: readonly number[]): Writer {
     const clients = targets.map((i) => sdkClient(nodes().http[i]!));
     return new Writer(
-      Array.from({ length: LANES }, (_, lane) => putBySdk(clients[lane % clients.length]!, TABLE)),
+      Array.from({ length: LANES }, (_, lane) =>
+        pace.paced(putBySdk(clients[lane % clients.length]!, TABLE)),
+      ),
     );
   }
 

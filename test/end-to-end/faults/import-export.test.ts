@@ -19,7 +19,7 @@ const MEGABYTES_MAX = 400;
 /** Few batches in flight keep a small import from finishing between two steps. */
 const IMPORT = `covey import things in.json --timeout 5m ${IS_LONG ? "" : "--parallel 4"}`;
 
-const nodes = useNodes();
+const nodes = useNodes(IS_LONG ? {} : { environment: { COVEY_PARTITIONS: "16" } });
 
 function itemOf(i: number, version = "last"): Item {
   return {

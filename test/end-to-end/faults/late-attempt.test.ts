@@ -83,6 +83,7 @@ describe("writes applied by a leader whose wall clock is two hours behind", need
   // Declared first, so that it runs after the nodes have been removed.
   afterAll(removeFaketimeFiles);
   const nodes = useNodes({
+    environment: { COVEY_PARTITIONS: "16" },
     wrapper: (i) =>
       i === 0
         ? [

@@ -6,7 +6,7 @@
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { acceptLoss } from "../../../cli/accept-loss.js";
 import { SALT_BYTES } from "../../../storage/journal/journal-record.js";
 import { adminPage } from "../../support/admin-page.js";
@@ -26,65 +26,63 @@ const ENVIRONMENT = {
 /** The node that misses the writes, the one that keeps them, and the one that loses them. */
 const [BEHIND, SOUND, VICTIM] = [0, 1, 2] as const;
 
-describe("a node that lost its database files but kept the rest of its data directory", () => {
+// Each test ends with all three nodes running and trusted, so they share one cluster.
+describe("in a cluster of three", () => {
   const nodes = useNodes({ environment: ENVIRONMENT });
+  beforeAll(() => createMessageTable(nodes().http[SOUND]!, TABLE));
 
-  it("counts toward no quorum until it is rebuilt from its peers, and no acknowledged write is lost", async () => {
-    await createMessageTable(nodes().http[SOUND]!, TABLE);
-    const ids = await writeWithout(nodes(), "missing");
-    await Promise.all([nodes().kill(SOUND), nodes().kill(VICTIM)]);
-    rmSync(join(nodes().dataDirectory(VICTIM), "store"), { recursive: true });
-    await expectNothingLost(nodes(), ids, /the store was missing/);
-  });
-});
-
-describe("a node whose newest write-ahead journal record is damaged", () => {
-  const nodes = useNodes({ environment: ENVIRONMENT });
-  const ids: string[] = [];
-
-  it("counts toward no quorum until it has compared logs with its peers, and no acknowledged write is lost (R39)", async () => {
-    await createMessageTable(nodes().http[SOUND]!, TABLE);
-    ids.push(...(await writeWithout(nodes(), "damaged")));
-    await Promise.all([nodes().kill(SOUND), nodes().kill(VICTIM)]);
-    damageNewestRecord(nodes().dataDirectory(VICTIM));
-    await expectNothingLost(nodes(), ids, /last record is damaged/);
+  describe("a node that lost its database files but kept the rest of its data directory", () => {
+    it("counts toward no quorum until it is rebuilt from its peers, and no acknowledged write is lost", async () => {
+      const ids = await writeWithout(nodes(), "missing");
+      await Promise.all([nodes().kill(SOUND), nodes().kill(VICTIM)]);
+      rmSync(join(nodes().dataDirectory(VICTIM), "store"), { recursive: true });
+      await expectNothingLost(nodes(), ids, /the store was missing/);
+    });
   });
 
-  it("recovers without an operator even if a power cut has damaged that record on every node", async () => {
-    const all = [BEHIND, SOUND, VICTIM];
-    await Promise.all(all.map((i) => nodes().kill(i)));
-    for (const i of all) damageNewestRecord(nodes().dataDirectory(i));
-    await nodes().startAll();
-    await untilTrusted(nodes());
-    await untilFoundAlone(nodes(), VICTIM, TABLE, ids);
-  });
-});
+  describe("a node whose newest write-ahead journal record is damaged", () => {
+    const ids: string[] = [];
 
-describe("a node whose whole data directory is an older copy", () => {
-  const nodes = useNodes({ environment: ENVIRONMENT });
+    it("counts toward no quorum until it has compared logs with its peers, and no acknowledged write is lost (R39)", async () => {
+      ids.push(...(await writeWithout(nodes(), "damaged")));
+      await Promise.all([nodes().kill(SOUND), nodes().kill(VICTIM)]);
+      damageNewestRecord(nodes().dataDirectory(VICTIM));
+      await expectNothingLost(nodes(), ids, /last record is damaged/);
+    });
 
-  it("counts toward no quorum until it is rebuilt from its peers, and no acknowledged write is lost", async () => {
-    await createMessageTable(nodes().http[SOUND]!, TABLE);
-    const copy = await copyOfVictim(nodes());
-    const ids = await writeWithout(nodes(), "older");
-    await Promise.all([nodes().kill(SOUND), nodes().kill(VICTIM)]);
-    restore(nodes(), copy);
-    await expectNothingLost(nodes(), ids, /an older copy/);
+    it("recovers without an operator even if a power cut has damaged that record on every node", async () => {
+      const all = [BEHIND, SOUND, VICTIM];
+      await Promise.all(all.map((i) => nodes().kill(i)));
+      for (const i of all) damageNewestRecord(nodes().dataDirectory(i));
+      await nodes().startAll();
+      await untilTrusted(nodes());
+      await untilFoundAlone(nodes(), VICTIM, TABLE, ids);
+    });
   });
 
-  it("detects that its data is outdated and recovers the newer writes from the other nodes if they are running", async () => {
-    const copy = await copyOfVictim(nodes());
-    const client = sdkClient(nodes().http[SOUND]!);
-    const ids = Array.from({ length: 12 }, (_, i) => `meanwhile-${i}`);
-    await Promise.all(ids.map(putBySdk(client, TABLE)));
-    client.destroy();
-    await nodes().kill(VICTIM);
-    restore(nodes(), copy);
-    const before = nodes().log(VICTIM).length;
-    nodes().launch(VICTIM);
-    await untilTrusted(nodes());
-    expect(nodes().log(VICTIM).slice(before)).toContain("the store is an older copy");
-    await untilFoundAlone(nodes(), VICTIM, TABLE, ids);
+  describe("a node whose whole data directory is an older copy", () => {
+    it("counts toward no quorum until it is rebuilt from its peers, and no acknowledged write is lost", async () => {
+      const copy = await copyOfVictim(nodes());
+      const ids = await writeWithout(nodes(), "older");
+      await Promise.all([nodes().kill(SOUND), nodes().kill(VICTIM)]);
+      restore(nodes(), copy);
+      await expectNothingLost(nodes(), ids, /an older copy/);
+    });
+
+    it("detects that its data is outdated and recovers the newer writes from the other nodes if they are running", async () => {
+      const copy = await copyOfVictim(nodes());
+      const client = sdkClient(nodes().http[SOUND]!);
+      const ids = Array.from({ length: 12 }, (_, i) => `meanwhile-${i}`);
+      await Promise.all(ids.map(putBySdk(client, TABLE)));
+      client.destroy();
+      await nodes().kill(VICTIM);
+      restore(nodes(), copy);
+      const before = nodes().log(VICTIM).length;
+      nodes().launch(VICTIM);
+      await untilTrusted(nodes());
+      expect(nodes().log(VICTIM).slice(before)).toContain("the store is an older copy");
+      await untilFoundAlone(nodes(), VICTIM, TABLE, ids);
+    });
   });
 });
 

@@ -5,6 +5,7 @@
  */
 import { expect, it } from "vitest";
 import { CoveyClient } from "../../../client/index.js";
+import { Pace } from "../../chaos/load/pace.js";
 import { createMessageTable, missing, putByCovey, sdkClient } from "../support/message-table.js";
 import { attempt } from "../support/one-attempt.js";
 import { useNodes } from "../support/use-nodes.js";
@@ -33,8 +34,10 @@ it("a rolling restart causes no client errors except closed connections, and los
       throw error;
     }
   };
+  // Only the HTTP lanes rest. Each has left the stopped node, whereas CoveyClient keeps trying it while it starts.
+  const pace = new Pace();
   const writer = new Writer([
-    ...Array.from({ length: LANES }, (_, lane) => putAnywhere(nodes().http, lane, errors)),
+    ...Array.from({ length: LANES }, (_, lane) => pace.paced(putAnywhere(nodes().http, lane, errors))),
     byCovey,
   ]);
   await writer.more(WRITES_BETWEEN);
@@ -43,7 +46,7 @@ it("a rolling restart causes no client errors except closed connections, and los
     const startedMs = performance.now();
     expect(await nodes().kill(i, "SIGTERM")).toBe("exit code 0");
     const stoppedMs = performance.now() - startedMs;
-    await nodes().restart(i);
+    await pace.restDuring(nodes().restart(i));
     await writer.more(WRITES_BETWEEN);
     console.log(
       `node-${i + 1} stopped in ${stoppedMs.toFixed()} ms; longest write ${writer.writeMsMax.toFixed()} ms, longest gap ${writer.gapMsMax.toFixed()} ms`,
