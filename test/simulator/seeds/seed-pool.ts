@@ -18,7 +18,7 @@ export class SeedPool {
 
   constructor(threadCount: number) {
     // These apply to the threads that start from now on.
-    for (const flag of HEAP_FLAGS.filter((one) => one.includes("semi-space"))) setFlagsFromString(flag);
+    for (const flag of HEAP_FLAGS.filter((one) => one !== "--single-threaded-gc")) setFlagsFromString(flag);
     this.#workers = Array.from({ length: threadCount }, () => this.#newWorker());
     this.#idle = [...this.#workers];
   }
