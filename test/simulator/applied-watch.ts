@@ -1,6 +1,6 @@
 /** Checks during a run that all nodes apply the same entry at each index (I12). */
 import type { Applier, LogAgreement } from "../checkers/log-agreement.js";
-import { compareBytes } from "../../core/bytes.js";
+import { compareBytes, keyAfter } from "../../core/bytes.js";
 import { type LogIndex, SYSTEM_PARTITION } from "../../core/ids.js";
 import { APPLIED_KEY, decodeApplied, logKey, TWIN_KEY } from "../../replication/log/records.js";
 import { type Family, type Mutation, OTHER_FAMILIES } from "../../storage/store.js";
@@ -8,6 +8,7 @@ import type { SimulatedDisk } from "./world/disk.js";
 
 /** Enough for the largest simulated cluster. */
 const FAMILIES_MAX = 32;
+const APPLIED_ROW = { gte: APPLIED_KEY, lt: keyAfter(APPLIED_KEY), limit: 1 };
 
 type OnCopy<Node> = (node: Node, disk: SimulatedDisk, partition: number) => void;
 
@@ -80,8 +81,7 @@ export function appliedOn(
   family: Family,
   { ignoresFlips = false } = {},
 ): LogIndex | undefined {
-  const range = { gte: APPLIED_KEY, lt: Uint8Array.of(...APPLIED_KEY, 0), limit: 1 };
-  const [row] = ignoresFlips ? disk.rowsWritten(family, range) : disk.rowsNow(family, range);
+  const [row] = ignoresFlips ? disk.rowsWritten(family, APPLIED_ROW) : disk.storedRows(family, APPLIED_ROW);
   return row === undefined ? undefined : decodeApplied(row.value).index;
 }
 

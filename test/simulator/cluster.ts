@@ -298,9 +298,9 @@ export class SimulatedCluster extends ProcessGroup<SimulatedNode, ClusterOptions
     const disturbed = [...this.disturbances].reduce((inner, around) => around(inner, clock), direct);
     const wayTo = (partition: number) => (partition === SYSTEM_PARTITION ? direct : disturbed);
     replication.read = (partition, command, options, depth) =>
-      wayTo(partition).read(partition, command, { ...options, ...{ depth } });
+      wayTo(partition).read(partition, command, Object.assign({}, options, { depth }));
     replication.write = (partition, command, options, depth) =>
-      wayTo(partition).write(partition, command, { ...options, ...{ depth } });
+      wayTo(partition).write(partition, command, Object.assign({}, options, { depth }));
   }
 
   #delayCatalog(clock: SimulatedClock, services: ClusterServices): void {

@@ -6,6 +6,7 @@ import { Identities } from "../../access/identities/identities.js";
 import type { ClusterSecret } from "../../access/secret/cluster-secret.js";
 import { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
 import type { AskStore, PeerStoreTracker } from "../../cluster/peer-store-tracker.js";
+import { asBuffer } from "../../core/bytes.js";
 import { CoveyError } from "../../core/errors.js";
 import { nextBetween, type RandomBytes } from "../../core/random.js";
 import type { StartError } from "../../core/start-error.js";
@@ -209,19 +210,33 @@ export class SimulatedNode extends SimulatedProcess {
     const outcome = await this.call(
       async (): Promise<Outcome<Response>> => {
         const { runner, runtime } = this.#parts!;
-        const arrival = {
-          requestBytes: json.length,
-          arrivedMs: runtime.arrivals.earliestMs() - heldMs,
-          isClientGone: () => false,
-        };
+        const arrivedMs = runtime.arrivals.earliestMs() - heldMs;
         const attempts = new SdkAttempts(runtime.refusedAttempts);
-        const headers = { invocationId: operationId, sdkRequest: `attempt=${sdkNumber}` };
-        const sdk = sdkNumber === undefined ? undefined : await attempts.begin(operation, headers);
-        const attempt = { operationId, retry, ...sdk, operation, input: JSON.parse(json) as unknown };
+        const sdk =
+          sdkNumber === undefined
+            ? undefined
+            : await attempts.begin(operation, {
+                invocationId: operationId,
+                sdkRequest: `attempt=${sdkNumber}`,
+              });
+        // Spreads would be slow here, and would give each request a hidden class of its own.
+        const attempt = {
+          operation,
+          operationId: sdk === undefined ? operationId : sdk.operationId,
+          retry: sdk?.retry ?? retry,
+          input: JSON.parse(json) as unknown,
+          requestBytes: json.length,
+          arrivedMs,
+          isClientGone: () => false,
+          timeoutMs,
+          signedRegion,
+          auth: undefined,
+          session: undefined,
+          trace: undefined,
+        };
         try {
-          const rest = { timeoutMs, signedRegion, auth: undefined, session: undefined, trace: undefined };
-          const body = await runner.run({ ...attempt, ...arrival, ...rest });
-          return { end: "ok", response: JSON.parse(Buffer.from(body).toString() || "{}") as Response };
+          const body = await runner.run(attempt);
+          return { end: "ok", response: JSON.parse(asBuffer(body).toString() || "{}") as Response };
         } catch (thrown) {
           if (!(thrown instanceof CoveyError)) throw thrown;
           checkCancellation(thrown);

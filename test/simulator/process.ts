@@ -79,6 +79,7 @@ export abstract class SimulatedProcess {
   readonly name: string;
   readonly skew: Skew;
   readonly disk: SimulatedDisk;
+  readonly settings: ReplicationSettings;
   /** Snapshots of the data directory from the most recent starts, oldest first. */
   readonly copies: DirectoryCopy[] = [];
   /** Number of times the process has started. */
@@ -94,6 +95,7 @@ export abstract class SimulatedProcess {
     this.#environment = environment;
     this.name = name;
     this.skew = skew;
+    this.settings = { ...DEFAULT_REPLICATION_SETTINGS, ...options.settings };
     this.random = world.stream(name);
     const { partitionCount, syncMs = [0.2, 2], buggify = false } = options;
     this.disk = new SimulatedDisk(
@@ -126,10 +128,6 @@ export abstract class SimulatedProcess {
   /** Throws when the node is down. */
   get clock(): SimulatedClock {
     return this.running(this.#clock);
-  }
-
-  get settings(): ReplicationSettings {
-    return { ...DEFAULT_REPLICATION_SETTINGS, ...this.#environment.options.settings };
   }
 
   /** Starts the process, unless it is running. May never resolve if it crashes while it starts. */

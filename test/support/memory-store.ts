@@ -145,7 +145,12 @@ export class MemoryStore implements Store {
 
   /** Returns a range's current rows synchronously, bypassing `onRead`. Meant for checkers. */
   rowsNow(family: Family, range: Range): Row[] {
-    return copyRows(rowsIn(this.#families[family] ?? emptyRows(), range));
+    return copyRows(this.storedRows(family, range));
+  }
+
+  /** Like `rowsNow`, but returns the store's own arrays, which the caller must not change. */
+  storedRows(family: Family, range: Range): Row[] {
+    return rowsIn(this.#families[family] ?? emptyRows(), range);
   }
 
   /** Returns the value that the row would have after a power cut. Meant for checkers. */
@@ -328,10 +333,16 @@ function emptyRows(): Rows {
 /** Returns the rows in a range. The keys and values are the tree's own arrays, not copies. */
 function rowsIn(tree: Rows, { gte, lt, limit, reverse }: Range): Row[] {
   const rows: Row[] = [];
-  const entries = reverse === true ? tree.entriesReversed(lt, undefined, true) : tree.entries(gte);
-  for (const [key, value] of entries) {
-    if (rows.length >= limit || compareBytes(key, gte) < 0 || compareBytes(key, lt) >= 0) break;
-    rows.push({ key, value });
+  if (reverse === true) {
+    for (const [key, value] of tree.entriesReversed(lt, undefined, true)) {
+      if (rows.length >= limit || compareBytes(key, gte) < 0 || compareBytes(key, lt) >= 0) break;
+      rows.push({ key, value });
+    }
+  } else if (limit > 0) {
+    // This is much faster than the tree's iterator.
+    tree.forRange(gte, lt, false, (key, value) =>
+      rows.push({ key, value }) >= limit ? { break: true } : undefined,
+    );
   }
   return rows;
 }

@@ -76,6 +76,11 @@ export class SimulatedDisk {
     return this.#memory.rowsNow(family, range);
   }
 
+  /** Like `rowsNow`, but without copies. The caller must not change the rows. */
+  storedRows(family: Family, range: Range): Row[] {
+    return this.#memory.storedRows(family, range);
+  }
+
   /** Returns the value that the row would have after a power cut, for checkers. */
   syncedValue(partition: number, key: Uint8Array): Uint8Array | undefined {
     return this.#memory.syncedValue(familyOf(this, partition), key);
@@ -89,9 +94,9 @@ export class SimulatedDisk {
     });
   }
 
-  /** Like `rowsNow`, but with bit flips undone. */
+  /** Like `rowsNow`, but with bit flips undone. The caller must not change the rows. */
   rowsWritten(family: Family, range: Range): Row[] {
-    const rows = this.#memory.rowsNow(family, range);
+    const rows = this.#memory.storedRows(family, range);
     return rows.map((row) => ({ key: row.key, value: this.#flips.originalOf(family, row) }));
   }
 
@@ -337,10 +342,9 @@ class SimulatedStore implements Store {
     found: Promise<(Uint8Array | undefined)[]>,
   ): Promise<(Uint8Array | undefined)[]> {
     const values = await found;
-    await this.#rows(
-      family,
-      Promise.resolve(values.flatMap((value, i) => (value === undefined ? [] : [{ key: keys[i]!, value }]))),
-    );
+    const rows: Row[] = [];
+    for (const [i, value] of values.entries()) if (value !== undefined) rows.push({ key: keys[i]!, value });
+    await this.#rows(family, Promise.resolve(rows));
     return values;
   }
 

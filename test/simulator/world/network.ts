@@ -52,7 +52,8 @@ export class Network {
   readonly #endpoints = new Map<NodeId, Endpoint>();
   /** Directed cuts, as "from>to". */
   readonly #cuts = new Set<string>();
-  readonly #lastArrivalMs = new Map<string, number>();
+  /** By sender and receiver. */
+  readonly #lastArrivalMs = new Map<NodeId, Map<NodeId, number>>();
   faults: NetworkFaults = CALM;
   /** All chunks of transfers, catch-up and scrubs share it. */
   readonly bulkBandwidth: Bandwidth;
@@ -83,6 +84,7 @@ export class Network {
 
   /** Connects a node that has just started. Its links to running nodes come up after a short delay. */
   attach(nodeId: NodeId, clock: SimulatedClock, listener: Listener): Transport {
+    if (!this.#lastArrivalMs.has(nodeId)) this.#lastArrivalMs.set(nodeId, new Map());
     this.#endpoints.set(nodeId, { clock, listener, linked: new Set(), changes: [] });
     for (const other of this.#endpoints.keys()) if (other !== nodeId) this.#connectSoon(nodeId, other);
     return {
@@ -124,11 +126,11 @@ export class Network {
 
   /** Returns true if the link is cut in either direction. */
   isCut(a: NodeId, b: NodeId): boolean {
-    return this.#cuts.has(`${a}>${b}`) || this.#cuts.has(`${b}>${a}`);
+    return this.isCutOneWay(a, b) || this.isCutOneWay(b, a);
   }
 
   isCutOneWay(from: NodeId, to: NodeId): boolean {
-    return this.#cuts.has(`${from}>${to}`);
+    return this.#cuts.size > 0 && this.#cuts.has(`${from}>${to}`);
   }
 
   /** Makes both ends of a cut link notice the cut immediately. */
@@ -196,7 +198,7 @@ export class Network {
 
   #connectSoon(a: NodeId, b: NodeId): void {
     this.#world.after(nextBetween(this.#random, 1, 60), () => {
-      if (this.#cuts.has(`${a}>${b}`) || this.#cuts.has(`${b}>${a}`)) return;
+      if (this.isCut(a, b)) return;
       for (const [self, peer] of [
         [a, b],
         [b, a],
@@ -220,11 +222,10 @@ export class Network {
 
   #send(from: NodeId, clock: SimulatedClock, to: NodeId, message: PeerMessage): void {
     if (clock.stopped) return;
-    this.#springAmbush(`${from} ${message.kind}`, to);
+    if (this.#ambushes.size > 0) this.#springAmbush(`${from} ${message.kind}`, to);
     const random = this.#random;
     const { delayMs, lossRate, duplicateRate, reorderRate } = this.faults;
-    const key = `${from}>${to}`;
-    if (!this.#endpoints.get(from)?.linked.has(to) || this.#cuts.has(key) || random.next() < lossRate) {
+    if (!this.isLinked(from, to) || this.isCutOneWay(from, to) || random.next() < lossRate) {
       this.dropped++;
       return;
     }
@@ -242,8 +243,9 @@ export class Network {
     for (let i = 0; i < copies; i++) {
       let atMs = this.#world.nowMs + nextBetween(random, delayMs[0], delayMs[1]);
       if (random.next() >= reorderRate) {
-        atMs = Math.max(atMs, (this.#lastArrivalMs.get(key) ?? 0) + 0.001);
-        this.#lastArrivalMs.set(key, atMs);
+        const lastArrivalMs = this.#lastArrivalMs.get(from)!;
+        atMs = Math.max(atMs, (lastArrivalMs.get(to) ?? 0) + 0.001);
+        lastArrivalMs.set(to, atMs);
       }
       this.#world.after(atMs - this.#world.nowMs, () => this.#deliver(from, to, message));
     }
@@ -251,7 +253,7 @@ export class Network {
 
   #deliver(from: NodeId, to: NodeId, message: PeerMessage): void {
     const endpoint = this.#endpoints.get(to);
-    if (endpoint === undefined || !endpoint.linked.has(from) || this.#cuts.has(`${from}>${to}`)) {
+    if (endpoint === undefined || !endpoint.linked.has(from) || this.isCutOneWay(from, to)) {
       this.dropped++;
       return;
     }

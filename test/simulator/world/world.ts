@@ -15,6 +15,9 @@ const EVENTS_MAX = 5_000_000;
 /** The real event loop gets a turn this often, so that the process stays responsive. */
 const EVENTS_PER_TURN = 10_000;
 
+/** The trace is hashed in pieces of this length, because a call for each line is slow. */
+const TRACE_PIECE_LENGTH = 8_192;
+
 const realTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 /** A tick that is requested from a microtask runs when no microtask is left. That is much cheaper than a turn. */
 const drained = (): Promise<void> => new Promise((resolve) => process.nextTick(resolve));
@@ -26,6 +29,7 @@ export class World {
   readonly #eventsMax: number;
   readonly #queue = new EventQueue();
   readonly #trace = createHash("sha256");
+  #unhashed = "";
   #failure: unknown;
 
   constructor(seed: number, eventsMax = EVENTS_MAX) {
@@ -45,12 +49,15 @@ export class World {
 
   /** Adds a line to the trace whose hash identifies the run. */
   trace(line: string): void {
-    this.#trace.update(`${this.nowMs.toFixed(3)} ${line}\n`);
+    this.#unhashed += `${this.nowMs.toFixed(3)} ${line}\n`;
+    if (this.#unhashed.length < TRACE_PIECE_LENGTH) return;
+    this.#trace.update(this.#unhashed);
+    this.#unhashed = "";
   }
 
   /** Returns the hash of the trace. Call it only once, at the end of the run. */
   traceHash(): string {
-    return this.#trace.digest("hex").slice(0, 16);
+    return this.#trace.update(this.#unhashed).digest("hex").slice(0, 16);
   }
 
   /** Ends the run with this error. */
