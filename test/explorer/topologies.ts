@@ -32,6 +32,9 @@ interface Version {
   /** Includes itself. */
   readonly ancestors: ReadonlySet<Version>;
   readonly isRecovery: boolean;
+  /** The nodes whose stores are fenced, and the members whose stores are not. */
+  readonly fenced: ReadonlySet<string>;
+  readonly admitted: ReadonlySet<string>;
 }
 
 interface Node {
@@ -61,6 +64,7 @@ export function exploreTopologies(scenario: Scenario): number {
 
 class Histories {
   readonly #versions = new Map<string, Version | undefined>();
+  readonly #checked = new Set<string>();
   readonly #founded: Node;
   readonly #first: World;
 
@@ -92,9 +96,10 @@ class Histories {
   }
 
   *#steps(world: World): Generator<Step> {
-    for (const [id, node] of running(world)) {
+    const nodes = running(world);
+    for (const [id, node] of nodes) {
       yield [`${id} applies its log`, () => offer(world, id, node.record)];
-      for (const [peer, other] of running(world).filter(([one]) => areLinked(world, id, one))) {
+      for (const [peer, other] of nodes.filter(([one]) => areLinked(world, id, one))) {
         yield [`${id} gets the topology of ${peer}`, () => offer(world, id, other.own, peer)];
         if (other.written > node.written && shareGroup(world, id, peer)) {
           const store = node.store === "restored" ? "sound" : node.store;
@@ -184,14 +189,29 @@ class Histories {
     const name = `${parent?.id} ${step}`;
     if (!this.#versions.has(name)) {
       const [topology, ancestors] = [make(name), new Set(parent?.ancestors)];
-      const version = topology && { id: this.#versions.size, topology, ancestors, isRecovery };
+      const fenced = new Set(topology?.fenced.map((storeId) => storeId.replace(/^store-/, "")));
+      const admitted = new Set(topology?.members.map(({ nodeId }) => nodeId).filter((id) => !fenced.has(id)));
+      const version = topology && {
+        id: this.#versions.size,
+        topology,
+        ancestors,
+        isRecovery,
+        fenced,
+        admitted,
+      };
       if (version !== undefined) ancestors.add(version);
       this.#versions.set(name, version);
     }
     return this.#versions.get(name);
   }
 
+  /** The checks look only at each node's two topologies and its store, which many worlds have in common. */
   #check(world: World): void {
+    let key = "";
+    for (const [id, { own, record, store }] of Object.entries(world.nodes))
+      key += `${id} ${own.id} ${record.id} ${store},`;
+    if (this.#checked.has(key)) return;
+    this.#checked.add(key);
     for (const [id, node] of running(world)) {
       checkStrangers(world, id);
       checkBase(world, id);
@@ -360,13 +380,14 @@ function after(topology: Topology, change: Change, name: string): Topology | und
 function quorumsOf(world: World, leader: string): string[][] {
   const { own, written } = world.nodes[leader]!;
   const { voters } = own.topology;
-  const able = running(world).flatMap(([id, node]) => {
+  if (!voters.includes(leader)) return [];
+  const subsets: string[][] = [[]];
+  for (const [id, node] of running(world)) {
     const mayVote = voters.includes(id) && node.store !== "restored" && node.written <= written;
-    return mayVote && (id === leader || shareGroup(world, id, leader)) ? id : [];
-  });
-  return able
-    .reduce<string[][]>((all, id) => all.flatMap((some) => [some, [...some, id]]), [[]])
-    .filter((some) => some.includes(leader) && some.length === majorityOf(voters.length));
+    if (mayVote && (id === leader || shareGroup(world, id, leader)))
+      subsets.push(...subsets.map((some) => [...some, id]));
+  }
+  return subsets.filter((some) => some.includes(leader) && some.length === majorityOf(voters.length));
 }
 
 function stateOf({ own, record, written, store }: Node): SurvivorState {
@@ -382,9 +403,8 @@ function stateOf({ own, record, written, store }: Node): SurvivorState {
 }
 
 const epochOf = ({ topology }: Version): number => topology.epoch;
-const isFenced = ({ topology }: Version, id: string): boolean => topology.fenced.includes(`store-${id}`);
-const isAdmitted = (version: Version, id: string): boolean =>
-  memberOf(version.topology, id) !== undefined && !isFenced(version, id);
+const isFenced = ({ fenced }: Version, id: string): boolean => fenced.has(id);
+const isAdmitted = ({ admitted }: Version, id: string): boolean => admitted.has(id);
 
 /** A node exits once its own topology shuts it out. */
 const running = ({ nodes }: World) => Object.entries(nodes).filter(([id, { own }]) => isAdmitted(own, id));
@@ -397,16 +417,30 @@ const shareGroup = (world: World, a: string, b: string): boolean =>
   areMembers(world, a, b) &&
   world.nodes[a]!.own.topology.votersEpoch === world.nodes[b]!.own.topology.votersEpoch;
 
-function changed(world: World, id: string, change: Partial<Node>): World {
-  return { ...world, nodes: { ...world.nodes, [id]: { ...world.nodes[id]!, ...change } } };
+/** Object spreads would take much of the search's time here. */
+function changed({ nodes, changes, recoveries, restores }: World, id: string, change: Partial<Node>): World {
+  const next: Record<string, Node> = Object.assign({}, nodes);
+  next[id] = Object.assign({}, nodes[id], change);
+  return { nodes: next, changes, recoveries, restores };
 }
 
 /** Only the order of the logs matters. */
 function keyOf({ nodes, changes, recoveries, restores }: World): string {
-  const all = Object.entries(nodes);
-  const keys = all.map(([id, { own, record, written, store, promised }]) => {
-    const rank = all.filter(([, other]) => other.written < written).length;
-    return `${id} ${own.id} ${record.id} ${rank} ${store} ${promised?.id}`;
-  });
-  return `${keys.join()} ${changes.length} ${recoveries.join()} ${restores}`;
+  const all = Object.values(nodes);
+  const numbers = [changes.length];
+  for (const [i, id] of Object.keys(nodes).entries()) {
+    const { own, record, written, store, promised } = all[i]!;
+    let rank = 0;
+    for (const other of all) if (other.written < written) rank++;
+    numbers.push(
+      id.charCodeAt(0),
+      own.id,
+      record.id,
+      rank,
+      store.charCodeAt(0),
+      promised ? promised.id + 1 : 0,
+    );
+  }
+  // One character for each number is much cheaper than its digits.
+  return `${String.fromCodePoint(...numbers)} ${recoveries.join()} ${restores}`;
 }
