@@ -14,12 +14,15 @@ const VIOLATED = "1 validation error detected: Value at ";
 const OTHER_ARN = "arn:aws:dynamodb:us-east-1:000000000000:table/Things/stream/2020-01-01T00:00:00.000";
 
 let client: StreamClient;
-beforeEach(async () => {
-  client = await StreamClient.start(128);
-});
-afterEach(() => client.stop());
+function startEachWith(partitionCount: number): void {
+  beforeEach(async () => {
+    client = await StreamClient.start(partitionCount);
+  });
+  afterEach(() => client.stop());
+}
 
 describe("ListStreams", () => {
+  startEachWith(8);
   const list = async (input: ListStreamsCommandInput) => await client.sdk.send(new ListStreamsCommand(input));
 
   it("lists streams by table, the newest first, in pages", async () => {
@@ -70,6 +73,7 @@ describe("ListStreams", () => {
 });
 
 describe("DescribeStream", () => {
+  startEachWith(128);
   const describeIt = async (input: DescribeStreamCommandInput) =>
     (await client.sdk.send(new DescribeStreamCommand(input))).StreamDescription!;
 
@@ -174,6 +178,7 @@ describe("DescribeStream", () => {
 });
 
 describe("GetShardIterator", () => {
+  startEachWith(8);
   let arn: string;
   let ShardId: string;
   let numbers: string[];
