@@ -1,11 +1,26 @@
 /** Tests that the harness behind `npm run test:long mutants` can catch a mutant. */
+import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
-import { Script } from "node:vm";
-import ts from "typescript";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { ALL_MUTANTS as all } from "./all-mutants.js";
 import { patched } from "./mutant.js";
-import { compile, MutantRunner, patchedSources, readSources } from "./mutant-runner.js";
+import { compile, MutantRunner, patchedSources, readSources, transpile } from "./mutant-runner.js";
+
+/** Returns the modules that V8 cannot parse. It parses a module without running it only if Node.js has a flag. */
+function syntaxErrorsIn(modules: readonly (readonly [name: string, code: string])[]): string {
+  const script = `
+    for (const [name, code] of JSON.parse(fs.readFileSync(0, "utf8"))) {
+      try {
+        new vm.SourceTextModule(code);
+      } catch (error) {
+        console.log(name, error.message);
+      }
+    }`;
+  return execFileSync(process.execPath, ["--experimental-vm-modules", "--no-warnings", "--eval", script], {
+    input: JSON.stringify(modules),
+    encoding: "utf8",
+  });
+}
 
 describe("bugs injected by mutation testing", () => {
   let runner: MutantRunner;
@@ -29,15 +44,21 @@ describe("bugs injected by mutation testing", () => {
     const range = { from: 1, seeds: 1 };
     const title: unknown = expect.stringContaining("stop");
     expect(await runner.judge(mutant, range)).toEqual({ kind: "caughtByTest", title });
-    expect(await runner.judge({ ...mutant, patches: [] }, range)).toEqual({ kind: "survived" });
+    // A mutant that passes its test goes on to its simulation, so this one gets the shortest.
+    const harmless = { ...mutant, patches: [], foundBy: "bootstrap" } as const;
+    expect(await runner.judge(harmless, range)).toEqual({ kind: "survived" });
   });
 
   test("leave the code free of syntax errors, such as a name that is declared twice", async () => {
     const sources = await readSources(process.cwd());
-    const options = { module: ts.ModuleKind.CommonJS, target: ts.ScriptTarget.ES2023 };
-    for (const mutant of all)
-      for (const source of patchedSources(sources, mutant).values())
-        expect.soft(() => new Script(ts.transpile(source, options)), mutant.name).not.toThrow();
+    const modules = all.flatMap((mutant) =>
+      Array.from(
+        patchedSources(sources, mutant),
+        ([path, source]) => [mutant.name, transpile(path, source)] as const,
+      ),
+    );
+    expect(syntaxErrorsIn(modules)).toBe("");
+    expect(syntaxErrorsIn([["twice", "export const a = 1; const a = 2;"]])).toMatch(/^twice .*declared/);
   });
 
   test("do not count as caught by a simulation run that also fails without the mutation", async () => {

@@ -175,16 +175,20 @@ export function patchedSources(original: Sources, { patches }: Mutant): Map<stri
   return sources;
 }
 
-/** Transpiles `source` into `directory`, keeping its repository path. */
-export async function compile(directory: string, path: string, source: string): Promise<void> {
+export function transpile(path: string, source: string): string {
   const { code, errors } = transformSync(path, source, {
     tsconfig: false,
     typescript: { onlyRemoveTypeImports: true },
   });
   if (errors.length > 0) throw new Error(`${path}: ${errors[0]!.message}`);
+  return code;
+}
+
+/** Transpiles `source` into `directory`, keeping its repository path. */
+export async function compile(directory: string, path: string, source: string): Promise<void> {
   const compiled = join(directory, path.replace(/\.ts$/, ".js"));
   await mkdir(dirname(compiled), { recursive: true });
-  await writeFile(compiled, code);
+  await writeFile(compiled, transpile(path, source));
 }
 
 function once<T>(results: Map<string, T>, key: string, compute: () => T): T {
