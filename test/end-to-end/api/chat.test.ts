@@ -5,7 +5,7 @@ import { useNodes } from "../support/use-nodes.js";
 
 /** Each test uses its own table, because a name stays taken while its table is being deleted. */
 describe("the example chat application", () => {
-  const nodes = useNodes();
+  const nodes = useNodes({ environment: { COVEY_PARTITIONS: "8" } });
 
   it.each([0, 1, 2])("works through the AWS SDK at node %i", async (i) => {
     await chat(nodes().http[i]!, undefined, `chat-${i}`);

@@ -7,7 +7,7 @@ import { QUICK_JOBS, useNodes } from "../support/use-nodes.js";
 const ITEMS = 200;
 
 describe("TTL expiry", () => {
-  const nodes = useNodes({ tuning: QUICK_JOBS });
+  const nodes = useNodes({ tuning: QUICK_JOBS, environment: { COVEY_PARTITIONS: "8" } });
 
   it("works in the example session store, which uses the AWS SDK", async () => {
     await sessions(nodes().http[1]!);

@@ -13,7 +13,7 @@ const WRITES = 40;
 /** CreateTable waits half a second for the frozen node (F7), and the writes must arrive before it resumes. */
 const FROZEN_MS = 800;
 
-const nodes = useNodes();
+const nodes = useNodes({ environment: { COVEY_PARTITIONS: "8" } });
 
 it("writes to a new table eventually succeed, even if one node was frozen while the table was created", async () => {
   const endpoint = nodes().http[0]!;

@@ -17,7 +17,7 @@ const READS = 100;
 const KINDS = ["GetItem", "Query", "Scan"] as const;
 
 describe("an eventually consistent read through the node that acknowledged the write", () => {
-  const nodes = useNodes({ environment: { COVEY_PARTITIONS: "16" } });
+  const nodes = useNodes({ environment: { COVEY_PARTITIONS: "8" } });
   beforeAll(async () => {
     for (const table of [TABLE, LOAD_TABLE]) await createMessageTable(nodes().http[0]!, table);
   });

@@ -7,7 +7,7 @@ import { SearchCluster } from "../../support/search-cluster.js";
 import { useNodes } from "../support/use-nodes.js";
 
 describe("an external search index that covey sink feeds from a table's stream", () => {
-  const nodes = useNodes();
+  const nodes = useNodes({ environment: { COVEY_PARTITIONS: "8" } });
   let search: SearchCluster;
   beforeEach(async () => {
     search = await new SearchCluster().start();

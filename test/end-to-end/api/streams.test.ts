@@ -34,7 +34,7 @@ class Seen {
 }
 
 describe("a table's change stream on a three-node cluster", () => {
-  const nodes = useNodes({ environment: { COVEY_PARTITIONS: "16" } });
+  const nodes = useNodes({ environment: { COVEY_PARTITIONS: "8" } });
   let client: CoveyClient;
 
   beforeAll(() => {

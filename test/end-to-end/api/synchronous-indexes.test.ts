@@ -31,7 +31,7 @@ const LANES = 4;
 const TIMEOUTS = "covey_index_wait_timeouts_total";
 
 describe("synchronously updated global indexes on three nodes", () => {
-  const nodes = useNodes();
+  const nodes = useNodes({ environment: { COVEY_PARTITIONS: "8" } });
 
   it(`show the latest write in each of ${QUERIES} queries, through any node`, async () => {
     const clients = await connect(nodes());

@@ -4,7 +4,7 @@ import { tableRequest } from "../../support/tables.js";
 import { attempt, type SdkAttempt } from "../support/one-attempt.js";
 import { useNodes } from "../support/use-nodes.js";
 
-const nodes = useNodes();
+const nodes = useNodes({ environment: { COVEY_PARTITIONS: "8" } });
 
 it("a write retried across nodes fails as throttled if all attempts were throttled, but as possibly applied if one attempt's outcome is unknown", async () => {
   const { http } = nodes();

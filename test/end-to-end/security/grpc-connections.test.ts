@@ -6,7 +6,9 @@ import { useNodes } from "../support/use-nodes.js";
 
 const CONNECTIONS_MAX = 80;
 
-const nodes = useNodes({ environment: { COVEY_GRPC_CONNECTIONS_MAX: String(CONNECTIONS_MAX) } });
+const nodes = useNodes({
+  environment: { COVEY_PARTITIONS: "4", COVEY_GRPC_CONNECTIONS_MAX: String(CONNECTIONS_MAX) },
+});
 const sessions: ClientHttp2Session[] = [];
 
 afterAll(() => {
