@@ -10,6 +10,7 @@ import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { authorityCertificates, authorityOf } from "../../../access/tls/authority.js";
 import { leafCertificate } from "../../../access/tls/certificate.js";
 import { KAFKA_FOLDER } from "../../harness/requirements.js";
+import { CHEAP_JVM } from "./cheap-jvm.js";
 import { freePlacement } from "../free-placement.js";
 import { Guard, TemporaryDirectory } from "../guard.js";
 
@@ -17,7 +18,6 @@ export const KAFKA_HOST = "127.0.0.1";
 export const KAFKA_USER = { name: "covey", password: "right-password" };
 
 const CLUSTER_ID = "Y292ZXktdGVzdC1rYWZrYQ";
-const CHEAP_JVM = ["-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"];
 const WAIT = { timeout: 180_000, interval: 200 };
 /** `mutual` asks for a client certificate. `proxied` advertises the port `proxy`, on which a test can listen. */
 const LISTENERS = {

@@ -5,10 +5,10 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { OPENSEARCH_FOLDER } from "../../harness/requirements.js";
 import { TemporaryDirectory } from "../guard.js";
+import { CHEAP_JVM } from "../kafka/cheap-jvm.js";
 import { REPOSITORY } from "../repository.js";
 import { CONTENT_BYTES_MAX } from "../search-cluster.js";
 
-const CHEAP_JVM = ["-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"];
 const SETTINGS = [
   "discovery.type=single-node",
   "network.host=127.0.0.1",
