@@ -22,6 +22,8 @@ import { enableRecovery, itemsAt, itemsOfBackup, untilAvailable, untilRestorable
 
 const TableName = "orders";
 const BUCKETS = ["ahead", "jump", "damage", "rollback", "missing", "drill", "catalog", "away"] as const;
+/** Only these nodes have a clock that can be set, because libfaketime makes each reading of the time costly. */
+const WITH_WRONG_CLOCK: readonly string[] = ["ahead", "jump"];
 const POLL_MS = 500;
 /** Several rounds of the archiver, and at least ten polls of every job. */
 const JOBS_MS = 10_000;
@@ -29,7 +31,7 @@ const orderWith = (value: string) => ({ id: { S: "order" }, value: { S: value } 
 
 let server: S3Server;
 
-/** Starts a cluster of one node with a clock that can be set. It shares the secret of `original`, if that is given. */
+/** Starts a cluster of one node. It shares the secret of `original`, if that is given. */
 async function startNode(bucket: (typeof BUCKETS)[number], original?: LocalNodes) {
   const environment = {
     ...S3_ENVIRONMENT,
@@ -42,13 +44,16 @@ async function startNode(bucket: (typeof BUCKETS)[number], original?: LocalNodes
     environment,
     // With 1,000 tables, frequent polls would take all the CPU.
     ...(bucket !== "catalog" && { tuning: { jobPollMsMax: POLL_MS } }),
-    wrapper: () => [
-      "env",
-      `LD_PRELOAD=${faketimeLibrary("libfaketimeMT")!}`,
-      `FAKETIME_TIMESTAMP_FILE=${clockFile}`,
-      "FAKETIME_CACHE_DURATION=1",
-      "FAKETIME_DONT_FAKE_MONOTONIC=1",
-    ],
+    wrapper: () =>
+      !WITH_WRONG_CLOCK.includes(bucket)
+        ? []
+        : [
+            "env",
+            `LD_PRELOAD=${faketimeLibrary("libfaketimeMT")!}`,
+            `FAKETIME_TIMESTAMP_FILE=${clockFile}`,
+            "FAKETIME_CACHE_DURATION=1",
+            "FAKETIME_DONT_FAKE_MONOTONIC=1",
+          ],
   });
   onTestFinished(() => nodes.remove());
   const clockFile = join(nodes.directory, "clock");

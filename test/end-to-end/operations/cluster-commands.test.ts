@@ -2,6 +2,7 @@
  * Goal: the commands that change a running cluster work while clients write. Method: run the real CLI against the admin
  * ports of real nodes.
  */
+import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { adminPage } from "../../support/admin-page.js";
 import { examplesOf } from "../../support/help-examples.js";
@@ -15,9 +16,12 @@ import { Writer } from "../support/writer.js";
 
 const TABLE = "messages";
 const WRITES = 100;
+/** Slows the writers down while a command changes nothing, or the test waits for a timer. */
+const SLOW_PAUSE_MS = 200;
 
 const nodes = useNodes({ count: 4, environment: { COVEY_PARTITIONS: "16" } });
 let writer: Writer;
+let isSlow = false;
 /** The arguments of the commands that have succeeded. */
 const succeeded = new Set<string>();
 
@@ -27,7 +31,8 @@ beforeAll(async () => {
   writer = new Writer(
     nodes()
       .http.slice(0, 3)
-      .map((url) => putBySdk(sdkClient(url, { maxAttempts: 1 }), TABLE)),
+      .map((url) => putBySdk(sdkClient(url, { maxAttempts: 1 }), TABLE))
+      .map((put) => (id) => put(id).then(() => isSlow && delay(SLOW_PAUSE_MS))),
   );
   await writer.more(WRITES);
 });
@@ -41,6 +46,11 @@ async function covey(
   const exitCode = await program.ended;
   if (exitCode === 0) succeeded.add(args.join(" "));
   return { exitCode, output: program.output, errors: program.errors };
+}
+
+async function slowUntil<T>(waiting: Promise<T>): Promise<T> {
+  isSlow = true;
+  return await waiting.finally(() => (isSlow = false));
 }
 
 const leading = (i: number): Promise<number> => metricOf(nodes().admin[i]!, "covey_partitions_leading");
@@ -69,12 +79,12 @@ it("a drained node leads no partition and reports not ready, but still serves re
 });
 
 it("the CLI shows the members, and decommissions one, even through that member's own admin port", async () => {
-  const before = await covey(0, "status");
+  const before = await slowUntil(covey(0, "status"));
   expect(before.output).toMatch(/^cluster \w+, version 4, epoch \d+: 16 partitions with 3 replicas$/m);
   expect(before.output).toMatch(/^node-4 +default +alive +active +\d+/m);
   expect(before.output).toContain("no partition has to move\n");
 
-  const unconfirmed = await covey(3, "decommission", "node-4");
+  const unconfirmed = await slowUntil(covey(3, "decommission", "node-4"));
   expect([unconfirmed.exitCode, unconfirmed.errors]).toEqual([
     1,
     "covey: Commit this plan? There is no terminal to answer on: use --yes\n",
@@ -85,6 +95,7 @@ it("the CLI shows the members, and decommissions one, even through that member's
   expect(output).toMatch(/\ndone\n$/);
   expect(await nodes().ended(3)).toBe("exit code 0");
 
+  isSlow = true;
   const after = JSON.parse((await covey(1, "status", "--output", "json")).output) as {
     members: { name: string; partitions: number }[];
   };
