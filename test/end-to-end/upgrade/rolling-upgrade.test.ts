@@ -36,8 +36,8 @@ const nodes = useNodes({
 });
 
 /**
- * The load is full while a node is drained and stopped, after each start, and while the upgrade is finished. Otherwise the SDK's
- * lanes rest. The load balancer keeps them from a starting node anyway, whereas CoveyClient's lanes reach it, and never rest.
+ * The load is full while a node is drained and stopped, after each start, and while the upgrade is finished. Otherwise it
+ * rests, but for one lane of CoveyClient, which keeps trying a starting node. The load balancer keeps the SDK from that node.
  */
 const pace = new Pace();
 
@@ -76,10 +76,9 @@ it("a cluster under load is upgraded, rolled back and upgraded for good with no 
     // The old build would take a new row for a huge item.
     expect([Item?.["id"]?.S, ConsumedCapacity?.CapacityUnits]).toEqual([id, 1]);
   };
+  const byCovey = putByCovey(covey, TABLE);
   const writer = new Writer(
-    [...Array<Put>(6).fill(pace.paced(putAndRead)), ...Array<Put>(2).fill(putByCovey(covey, TABLE))].map(
-      watched,
-    ),
+    [...Array<Put>(6).fill(pace.paced(putAndRead)), pace.paced(byCovey), byCovey].map(watched),
   );
 
   const restart = async (members: readonly number[], program: string): Promise<void> => {
