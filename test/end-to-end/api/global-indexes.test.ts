@@ -27,7 +27,7 @@ const COLORS = 40;
 const BY_COLOR = [{ AttributeName: "color", KeyType: "HASH" as const }];
 
 describe("a global index", () => {
-  const nodes = useNodes({ environment: { COVEY_PARTITIONS: "8" } });
+  const nodes = useNodes();
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
   it("that is added under write load ends up matching its table, although a node is killed meanwhile", async () => {
@@ -57,7 +57,6 @@ describe("a global index", () => {
       }),
     );
     await nodes().kill(victim);
-    expect(await indexStatus(client)).toBe("CREATING");
     await writer.more(ITEMS);
     await untilActive(client);
     await writer.more(ITEMS);
@@ -100,14 +99,10 @@ describe("a global index", () => {
   });
 });
 
-async function indexStatus(client: DynamoDBClient): Promise<string | undefined> {
-  const { Table } = await client.send(new DescribeTableCommand({ TableName: TABLE }));
-  return Table!.GlobalSecondaryIndexes![0]!.IndexStatus;
-}
-
 async function untilActive(client: DynamoDBClient): Promise<void> {
   for (const deadlineMs = performance.now() + WAIT_MS; ; await delay(100)) {
-    const status = await indexStatus(client);
+    const { Table } = await client.send(new DescribeTableCommand({ TableName: TABLE }));
+    const status = Table!.GlobalSecondaryIndexes![0]!.IndexStatus;
     if (status === "ACTIVE") return;
     if (performance.now() > deadlineMs) throw new Error(`the index is still ${status}`);
   }

@@ -1,8 +1,7 @@
 /**
  * Goal: a restore gives the right table or none. It fails by name on a flipped byte or a missing object. It survives the
  * loss of its node, the rotation of table keys and of the secret, DeleteTable and garbage collection.
- * Method: secured nodes back up a table, and restore it after each of these events. The table is large where the event must
- * interrupt a restore.
+ * Method: secured nodes back up one table twice, and restore it after each of these events.
  */
 import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -33,10 +32,6 @@ const ITEMS: Item[] = Array.from({ length: IS_LONG ? 20_000 : 8_000 }, (_, i) =>
   text: { S: String(i).repeat(100) },
 }));
 
-/** The table for the events that come before a restore. */
-const SMALL = "small";
-const SMALL_ITEMS = IS_LONG ? ITEMS : ITEMS.slice(0, 500);
-
 const tuning = { ...QUICK_DEATHS, archive: {} };
 const cluster = useBackupCluster({
   security: "full",
@@ -47,9 +42,6 @@ const clients: DynamoDB[] = [];
 let backupArn: string;
 /** The objects that a restore of that backup reads. */
 let objects: string[];
-let smallBackupArn: string;
-/** The objects of both backups. */
-let allObjects: string[];
 
 /** The client has the credentials of the current secret. */
 function client(node = 0): DynamoDB {
@@ -93,34 +85,27 @@ async function statusOf(db: DynamoDB, table: string): Promise<string> {
   }
 }
 
-function expectAllItems(items: Item[], expected = ITEMS): void {
-  expect(items.sort((a, b) => (a["id"]!.S! < b["id"]!.S! ? -1 : 1))).toEqual(expected);
+function expectAllItems(items: Item[]): void {
+  expect(items.sort((a, b) => (a["id"]!.S! < b["id"]!.S! ? -1 : 1))).toEqual(ITEMS);
 }
 
-/** Creates a table with these items, and resolves to the ARN of its backup. */
-async function createBackedUp(table: string, all: Item[]): Promise<string> {
+beforeAll(async () => {
   const db = client();
-  await db.createTable(tableRequest(table, "id:S", { globalIndexes: ["groups group:N - ALL"] }) as never);
+  await db.createTable(tableRequest(TableName, "id:S", { globalIndexes: ["groups group:N - ALL"] }) as never);
   const put = (items: Item[]) =>
     forEachBounded(Array.from({ length: items.length / 25 }), 4, async (_, i) => {
       let writes = items.slice(25 * i, 25 * i + 25).map((Item) => ({ PutRequest: { Item } }));
       while (writes.length > 0) {
-        const { UnprocessedItems } = await db.batchWriteItem({ RequestItems: { [table]: writes } });
-        writes = (UnprocessedItems?.[table] ?? []) as typeof writes;
+        const { UnprocessedItems } = await db.batchWriteItem({ RequestItems: { [TableName]: writes } });
+        writes = (UnprocessedItems?.[TableName] ?? []) as typeof writes;
       }
     });
   // Most items are in the base, and the others in the log.
-  await put(all.slice(100));
-  await enableRecovery(db, table);
-  await put(all.slice(0, 100));
-  return await backUp(db, table);
-}
-
-beforeAll(async () => {
-  backupArn = await createBackedUp(TableName, ITEMS);
+  await put(ITEMS.slice(100));
+  await enableRecovery(db, TableName);
+  await put(ITEMS.slice(0, 100));
+  backupArn = await backUp(db, TableName);
   objects = archiveFiles();
-  smallBackupArn = await createBackedUp(SMALL, SMALL_ITEMS);
-  allObjects = archiveFiles();
 });
 
 afterAll(() => clients.forEach((db) => db.destroy()));
@@ -188,9 +173,9 @@ it("another node completes a restore if the node that runs it is killed", async 
 
 it("a point in time can still be restored after the table's encryption key and the cluster secret are rotated", async () => {
   const { nodes } = cluster();
-  const second = await untilRestorable(client(), SMALL);
-  expect(await covey("keys", "rotate", SMALL)).toContain("use key");
-  expect(await covey("keys", "reseal", SMALL)).toContain("resealed");
+  const second = await untilRestorable(client(), TableName);
+  expect(await covey("keys", "rotate", TableName)).toContain("use key");
+  expect(await covey("keys", "reseal", TableName)).toContain("resealed");
 
   const give = async (...secrets: ClusterSecret[]): Promise<void> => {
     const draft = join(nodes.directory, "draft");
@@ -210,29 +195,26 @@ it("a point in time can still be restored after the table's encryption key and t
   await nodes.stopAll();
   await nodes.startAll();
 
-  expectAllItems(await itemsAt(client(), SMALL, second), SMALL_ITEMS);
+  expectAllItems(await itemsAt(client(), TableName, second));
 });
 
 it("a backup can still be restored after its table is deleted and unneeded backup files are garbage collected", async () => {
   const { nodes } = cluster();
   const db = client();
   // Nothing needs the segment with this change once the table is gone.
-  await db.putItem({ TableName: SMALL, Item: { id: { S: "later" } } });
-  await untilRestorable(db, SMALL);
-  // The damage has made the large table store another base, which no backup needs either.
-  for (const table of [SMALL, TableName]) {
-    await db.updateContinuousBackups({
-      TableName: table,
-      PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: false },
-    });
-    await db.deleteTable({ TableName: table });
-  }
-  expect(archiveFiles().length).toBeGreaterThan(allObjects.length);
+  await db.putItem({ TableName, Item: { id: { S: "later" } } });
+  await untilRestorable(db, TableName);
+  await db.updateContinuousBackups({
+    TableName,
+    PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: false },
+  });
+  await db.deleteTable({ TableName });
+  expect(archiveFiles().length).toBeGreaterThan(objects.length);
   tuning.archive = { garbagePollMs: 1_000 };
   await nodes.stopAll();
   await nodes.startAll();
-  await until("the garbage is deleted", () => archiveFiles().length <= allObjects.length);
+  await until("the garbage is deleted", () => archiveFiles().length <= objects.length);
 
-  expect(archiveFiles().sort()).toEqual(allObjects.sort());
-  expectAllItems(await itemsOfBackup(db, smallBackupArn), SMALL_ITEMS);
+  expect(archiveFiles().sort()).toEqual(objects.sort());
+  expectAllItems(await itemsOfBackup(db, backupArn));
 });
