@@ -71,7 +71,7 @@ function start(machine: CoresMachine, cores: number): void {
 
 /** Waits for these members, and checks that each partition and the system group have one node on each of three machines. */
 async function expectSpread(names: readonly string[]): Promise<void> {
-  const { members, partitions, warnings } = await pace.restDuring(machines[0].untilMembers(names));
+  const { members, partitions, warnings } = await machines[0].untilMembers(names);
   const machineOf = (nodeId: string) => members.find((member) => member.nodeId === nodeId)!.machine;
   const voters = members.filter(({ votes }) => votes).map(({ nodeId }) => nodeId);
   for (const nodeIds of [voters, ...partitions.map(({ replicas }) => replicas)])
@@ -135,7 +135,7 @@ it("covey decommission with a machine's name removes all its nodes, which exit c
   start(d, 1);
   await expectSpread([...SIX.slice(0, -1), "d"]);
   const admin = ["--admin", `https://127.0.0.1:${a.place.adminPort}`, "--cluster-secret-file", secretFile];
-  expect(await pace.restDuring(new Program(MAIN, ["decommission", "b", "--yes", ...admin]).ended)).toBe(0);
+  expect(await new Program(MAIN, ["decommission", "b", "--yes", ...admin]).ended).toBe(0);
   expect(await b.program.ended).toBe(0);
   start(b, 2);
   expect(await pace.restDuring(b.program.ended)).toBe(1);
