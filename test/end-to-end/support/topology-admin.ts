@@ -13,6 +13,8 @@ export interface TopologyView {
 }
 
 const POLL_MS = 100;
+/** Each poll fetches every node's whole topology, and a cluster at rest stays so. */
+const REST_POLL_MS = 250;
 /** Error codes for a change that has already been applied. */
 const DONE_ALREADY = new Set(["wrongState", "unknownMember", "alreadyMember"]);
 
@@ -126,7 +128,7 @@ export async function untilAtRest(
     if (views.every((view) => typeof view !== "string" && isAtRest(view, members))) return;
     if (performance.now() > deadlineMs)
       throw new Error(`not at rest after ${waitMs} ms: ${JSON.stringify(views.map(summary))}`);
-    await delay(POLL_MS);
+    await delay(REST_POLL_MS);
   }
 }
 
