@@ -25,6 +25,7 @@ import { TemporaryDirectory } from "../support/guard.js";
 import { LocalNodes, MAIN, type LocalNodesOptions } from "../support/local-nodes.js";
 import { buildPatched } from "../support/patched-build.js";
 import { listOf, vectorIndex, vectorTable } from "../support/vectors.js";
+import { fillApplication } from "./application.js";
 import {
   OWNERS,
   packFiles,
@@ -202,6 +203,7 @@ function recordFiles(): Promise<Recordings["files"]> {
     // The restart puts the first half of the items into table files. The kill leaves the rest in the journal.
     let paints: Record<string, AttributeValue>[] = [];
     const written = await fill(nodes, async () => {
+      await fillApplication(nodes);
       paints = await fillPaints(nodes);
       await nodes.kill(0, "SIGTERM");
       await nodes.restart(0);
@@ -209,7 +211,7 @@ function recordFiles(): Promise<Recordings["files"]> {
     await nodes.kill(0, "SIGKILL");
     const secret = readFileSync(nodes.secretFile, "utf8");
     const folders = { dataDirectory: packFiles(nodes.dataDirectory(0)), objectStore: packFiles(store) };
-    return { killedAtMs: Date.now(), secret, ...folders, ...written, paints };
+    return { killedAtMs: Date.now(), secret, ...folders, ...written, paints, hasApplication: true };
   });
 }
 
@@ -245,6 +247,7 @@ async function recordMessages(): Promise<Recordings["messages"]> {
       });
     });
     await untilAtRest(nodes.admin, ["node-1", "node-2", "node-3", "node-4"]);
+    await fillApplication(nodes);
     await fillPaints(nodes);
     await nodes.stopAll();
     return [0, 1, 2, 3].flatMap((i) => nodes.log(i).split("\n"));

@@ -4,20 +4,22 @@ import { Program } from "../end-to-end/support/program.js";
 import { LocalNodes, MAIN } from "../support/local-nodes.js";
 import { unpackFiles, type Recordings } from "./recording.js";
 
-/**
- * Sets up a node on recorded files, without starting it. Its object store is in `scratch`. Its clock is `behindMs` behind, at
- * a minute after the recording, so that nothing has expired.
- */
-export async function recordedNode(files: Recordings["files"], scratch: string, nodeFlags: string[] = []) {
-  const [store, clock] = [join(scratch, "store"), join(scratch, "clock.cjs")];
-  const behindMs = Date.now() - files.killedAtMs - 60_000;
-  unpackFiles(files.objectStore, store);
+/** Returns variables that set a program's clock to a minute after the recording, so that nothing has expired. */
+export function recordedClock({ killedAtMs }: Recordings["files"], folder: string): { NODE_OPTIONS: string } {
+  const [clock, behindMs] = [join(folder, "clock.cjs"), Date.now() - killedAtMs - 60_000];
   writeFileSync(clock, `const { now } = Date; Date.now = () => now() - ${behindMs};`);
+  return { NODE_OPTIONS: `--require=${clock}` };
+}
+
+/** Sets up a node on recorded files and with their clock, without starting it. Its object store is in `scratch`. */
+export async function recordedNode(files: Recordings["files"], scratch: string, nodeFlags: string[] = []) {
+  const store = join(scratch, "store");
+  unpackFiles(files.objectStore, store);
   const environment = {
     COVEY_PARTITIONS: "4",
     COVEY_BALLAST_SIZE: "0",
     COVEY_OBJECT_STORE: store,
-    NODE_OPTIONS: `--require=${clock}`,
+    ...recordedClock(files, scratch),
   };
   const nodes = await LocalNodes.prepare({ count: 1, environment, nodeFlags });
   writeFileSync(nodes.secretFile, files.secret);

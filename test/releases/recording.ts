@@ -31,6 +31,8 @@ export interface Recordings {
     readonly streamRecords: number;
     /** The items of `PAINTS`, in the order of a scan. Only recordings from 0.2.0 on have them, and those also include one split. */
     readonly paints?: Record<string, AttributeValue>[];
+    /** Set in recordings from 0.3.0 on, which include what application.ts writes. */
+    readonly hasApplication?: true;
   };
   /** `files` after the next release has finished its upgrade. Only 0.1.0 has it. */
   readonly upgraded: Pick<Recordings["files"], "killedAtMs" | "dataDirectory" | "objectStore">;

@@ -3,7 +3,8 @@ import { DynamoDB } from "@aws-sdk/client-dynamodb";
 import { DynamoDBStreams } from "@aws-sdk/client-dynamodb-streams";
 import { IAM } from "@aws-sdk/client-iam";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { covey, recordedNode } from "../../releases/recorded-node.js";
+import { dataCommand, FUNCTION, ordersDeliveredDuring, PROVIDER, ROLE } from "../../releases/application.js";
+import { covey, recordedClock, recordedNode } from "../../releases/recorded-node.js";
 import {
   PAINTS,
   plain,
@@ -14,8 +15,9 @@ import {
   type Recordings,
 } from "../../releases/recording.js";
 import { TemporaryDirectory } from "../../support/guard.js";
-import type { LocalNodes } from "../../support/local-nodes.js";
+import { MAIN, type LocalNodes } from "../../support/local-nodes.js";
 import { listOf } from "../../support/vectors.js";
+import { Program } from "../support/program.js";
 import { killAtEachStep } from "./killed-starts.js";
 
 async function prepareNode(files: Recordings["files"], nodeFlags: string[] = []): Promise<LocalNodes> {
@@ -71,6 +73,23 @@ async function expectWhole(nodes: LocalNodes, files: Recordings["files"]): Promi
     ReturnValues: "ALL_OLD",
   });
   expect(plain(Attributes!)).toEqual(files.items[0]);
+}
+
+/** Checks the provider of web identities, and the role that trusts it. */
+async function expectTrust(nodes: LocalNodes): Promise<void> {
+  const iam = new IAM(nodes.sdkConfig(0));
+  onTestFinished(() => iam.destroy());
+  const { Role } = await iam.getRole({ RoleName: ROLE });
+  const [{ Principal, Condition }] = JSON.parse(
+    decodeURIComponent(Role!.AssumeRolePolicyDocument!),
+  ).Statement;
+  expect(Condition).toEqual({ StringEquals: { [`${PROVIDER}:sub`]: "shop" } });
+  expect(await iam.getOpenIDConnectProvider({ OpenIDConnectProviderArn: Principal.Federated })).toMatchObject(
+    {
+      Url: `https://${PROVIDER}`,
+      ClientIDList: ["covey"],
+    },
+  );
 }
 
 describe("the current build opens a data directory of release 0.1.0 whole", () => {
@@ -132,6 +151,30 @@ describe.each(recordedReleases())("the current build, given files written by rel
         .toMatchObject([{ Item: { pk: { S: "paint 1" } } }]);
     },
   );
+
+  if (files.hasApplication) {
+    it("goes on with a trigger where it was, and keeps its failure, the role's trust and the pause of balancing", async () => {
+      const nodes = await startNode(files);
+      const deliver = async (worker) => {
+        await worker.shown(/got order waiting/);
+        await dataCommand(nodes, `trigger replay ${FUNCTION}`);
+      };
+      const environment = recordedClock(files, nodes.directory);
+      expect(await ordersDeliveredDuring(nodes, deliver, { environment })).toEqual(["waiting", "failed"]);
+      await expectTrust(nodes);
+      const admin = ["--admin", nodes.admin[0]!, "--cluster-secret-file", nodes.secretFile];
+      expect(await Program.run(MAIN, ["balancing", "status", ...admin])).toContain("Balancing is paused");
+    });
+
+    it("restores the trigger, the provider and the role from the catalog", async () => {
+      const nodes = await startNode(onlyBackups);
+      await covey(nodes, "restore");
+      expect(JSON.parse(await dataCommand(nodes, "trigger list --output json"))).toMatchObject([
+        { name: FUNCTION },
+      ]);
+      await expectTrust(nodes);
+    });
+  }
 
   it("restores the old backup into a new cluster", async () => {
     const dynamo = new DynamoDB((await startNode(onlyBackups)).sdkConfig(0));
