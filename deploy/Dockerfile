@@ -1,5 +1,5 @@
 # syntax=docker/dockerfile:1
-# Build from the root of the repository: docker build -f deploy/Dockerfile -t covey:0.3.0-dev .
+# Build from the root of the repository: docker build -f deploy/Dockerfile -t covey:0.3.0 .
 #
 # Both images must be of the same Debian release, because rocksdb-native and Node.js link its C++ library.
 ARG BUILD_IMAGE=node:24-bookworm-slim

@@ -6,7 +6,7 @@
 name: covey
 
 x-container: &container
-  image: covey:0.3.0-dev
+  image: covey:0.3.0
   read_only: true
   tmpfs: [/tmp]
   cap_drop: [ALL]

@@ -83,7 +83,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: provision
-          image: "covey:0.3.0-dev"
+          image: "covey:0.3.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

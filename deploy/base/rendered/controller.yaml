@@ -83,7 +83,7 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: controller
         # Every change of the StatefulSet starts a new pod, so `helm --wait` waits until the change is done.
-        checksum/stateful-set: "fc57d1d46a3d5d71a7cae1b921b8a59d20b881a6a6ac57dd49774532f8e4837e"
+        checksum/stateful-set: "76d72a79d9a78de8e6faeff15003805cbce27cd1da79eccd9ea58b582c5d25b7"
     spec:
       # Otherwise a Service called covey-http would set COVEY_HTTP_PORT.
       enableServiceLinks: false
@@ -102,7 +102,7 @@ spec:
         - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
       containers:
         - name: controller
-          image: "covey:0.3.0-dev"
+          image: "covey:0.3.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -133,7 +133,7 @@ spec:
         # Keeps an access key in a file, so that the controller itself needs no cluster secret. It cannot be an init
         # container: it needs the cluster, which the controller starts.
         - name: key
-          image: "covey:0.3.0-dev"
+          image: "covey:0.3.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

@@ -30,7 +30,7 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: controller
         # Every change of the StatefulSet starts a new pod, so `helm --wait` waits until the change is done.
-        checksum/stateful-set: "9babad8871f5192b3190a2b7e03e1ff0b40d31f187d64dfcaae4a1b15caeb1f2"
+        checksum/stateful-set: "71d3535c43ee6eb3d7f8479ee0df99f01b32f567cdc08ea1ce6d1699e4ef6ac8"
     spec:
       # Otherwise a Service called covey-http would set COVEY_HTTP_PORT.
       enableServiceLinks: false
@@ -49,7 +49,7 @@ spec:
         - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
       containers:
         - name: controller
-          image: "covey:0.3.0-dev"
+          image: "covey:0.3.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -80,7 +80,7 @@ spec:
         # Keeps an access key in a file, so that the controller itself needs no cluster secret. It cannot be an init
         # container: it needs the cluster, which the controller starts.
         - name: key
-          image: "covey:0.3.0-dev"
+          image: "covey:0.3.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

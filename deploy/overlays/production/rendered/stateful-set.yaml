@@ -81,7 +81,7 @@ spec:
               app.kubernetes.io/component: node
       containers:
         - name: covey
-          image: "covey:0.3.0-dev"
+          image: "covey:0.3.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
