@@ -17,3 +17,6 @@ export interface Clock {
 
 /** Timers fire at once if their delay is longer than this. */
 export const TIMER_MS_MAX = 2 ** 31 - 1;
+
+/** The most by which two nodes' wall clocks can differ before `covey doctor` and the alerts report it. */
+export const CLOCK_OFFSET_MS_MAX = 5_000;

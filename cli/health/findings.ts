@@ -2,6 +2,7 @@
  * The one place that judges a cluster's health. `covey doctor`, `covey status` and the console show its findings, so this folder also
  * runs in a browser. Where an alert in deploy/chart/monitoring checks the same, the limit is the same.
  */
+import { CLOCK_OFFSET_MS_MAX } from "../../core/clock.js";
 import { isLarge, nameGroups } from "../../node/admin/api/node-groups.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { healthOf, upgradeOf } from "../../node/admin/api/summary.js";
@@ -22,7 +23,6 @@ import {
   type Trouble,
 } from "./trouble.js";
 
-const CLOCK_OFFSET_MS_MAX = 5_000;
 const DISK_SHARE_MAX = 0.75;
 const MEMORY_SHARE_MAX = 0.9;
 /** With fewer, a busy node has to limit its connections, and its store keeps closing and opening files. */

@@ -112,3 +112,18 @@ it("a restore says so if it cannot know what a table's triggers had not handled"
   const { notes } = await (await lose()).restore();
   expect(notes.at(-2)).toContain("its triggers never get the changes that they had not handled");
 });
+
+it("a restore adds an unhandled change although the clocks of its partition were five seconds ahead", async () => {
+  const { old, lose } = twoClusters();
+  old.node.clusterTimeBehindMs = 5_000;
+  await old.create(TableName, { StreamSpecification });
+  const id = await createTrigger(old, "book");
+  await runFor(old.node.clock, 20_000);
+  await old.put(TableName, "waiting");
+  await runFor(old.node.clock, 20_000);
+  await old.archived();
+
+  const fresh = await lose();
+  expect((await fresh.restore()).error).toBe("");
+  expect(await replay(fresh, id, "book")).toEqual(["INSERT waiting  "]);
+});

@@ -191,6 +191,11 @@ export const SUBSCRIPTION_MUTANTS: readonly Mutant[] = [
   ),
   caughtBy("lostTriggers")(
     "N11",
+    "a round takes a stream record's time for cluster time",
+    patch("database/operations/subscriptions/status.ts", ") - CLOCK_OFFSET_MS_MAX;", ");"),
+  ),
+  caughtBy("lostTriggers")(
+    "N11",
     "a round passes failures whose table cannot be restored yet",
     patch(
       "database/operations/subscriptions/status.ts",

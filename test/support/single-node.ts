@@ -69,6 +69,8 @@ export class SingleNode {
   fullNodeOf: FullNodeOf = () => undefined;
   /** The epoch of the last unsafe recovery. */
   lastRecovery = 0;
+  /** How far cluster time is behind the time that the partitions agree on. */
+  clusterTimeBehindMs = 0;
   clusterVersion = CLUSTER_VERSIONS.max;
   readonly clock = new ManualClock();
   readonly group = new LocalSystemGroup();
@@ -129,7 +131,7 @@ export class SingleNode {
       newKey,
     });
     this.cache.admits = (key) => mayBeCached(this.tables, key);
-    const changeRows = new ChangeRows(() => this.clock.wallMs());
+    const changeRows = new ChangeRows(() => this.clock.wallMs() - this.clusterTimeBehindMs);
     this.vectors = vectorCacheOf(store, this.tables, this.clock, options.vectorMemoryBytes);
     const machine = createMachine({
       vectors: this.vectors,

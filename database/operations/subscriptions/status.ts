@@ -1,5 +1,6 @@
 /** Computes a subscription's status from its stream and its checkpoints, so that it shows a dead worker too (N10). */
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
+import { CLOCK_OFFSET_MS_MAX } from "../../../core/clock.js";
 import { CoveyError } from "../../../core/errors.js";
 import type { PartitionMap } from "../../../core/partition-map.js";
 import type { SubscriptionStatus } from "../../../core/subscriptions/subscription.js";
@@ -61,8 +62,9 @@ export function handledSeconds(
       const failures = services.tables.byName(failuresTableOf(found.subscription))?.table;
       if (failures?.recovery !== undefined && services.backup.archives.windowOf(failures).length === 0)
         return [id, before?.[id] ?? 0];
-      // A record's time and its change's second come from different clocks.
-      return [id, Math.floor(Math.min(nowMs, ...backlogs.map(({ oldestMs }) => oldestMs)) / 1_000) - 1];
+      // A record's time comes from its partition's clocks, but its change's second from those of the system group.
+      const pendingMs = Math.min(...backlogs.map(({ oldestMs }) => oldestMs)) - CLOCK_OFFSET_MS_MAX;
+      return [id, Math.floor(Math.min(nowMs, pendingMs) / 1_000) - 1];
     } catch (error) {
       if (!(error instanceof CoveyError)) throw error;
       return [id, before?.[id] ?? 0];
