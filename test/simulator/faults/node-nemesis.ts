@@ -111,12 +111,20 @@ export class NodeNemesis extends Nemesis<SimulatedNode> {
     const isVoterGone = newest.members.some(
       (member) => !present.some(({ nodeId }) => nodeId === member.nodeId),
     );
-    for (const node of nodesUp.filter(
-      ({ identity }) => isVoterGone && identity!.storeState.kind === "damaged",
-    )) {
-      this.#acceptLoss(node);
+    for (const node of isVoterGone ? nodesUp : []) {
+      if (node.identity!.storeState.kind === "damaged") this.#acceptLoss(node);
+      else if (this.#stillFollows(node)) {
+        this.#cluster.log(`operator: restart ${node.name}`);
+        this.#begin(node.stop().then(() => void node.start()));
+      }
     }
     world.after(WAIT_MS, () => this.#acceptLosses());
+  }
+
+  /** After an accepted loss, an empty replica waits for the voter that is gone, until its node restarts (R42). */
+  #stillFollows({ identity, driver }: SimulatedNode): boolean {
+    if (identity!.storeState.isLossUnrecorded) return false;
+    return [...driver.replicas()].some(({ consensus }) => consensus.standing.mustFollow);
   }
 
   #acceptLoss(node: SimulatedNode): true {
