@@ -110,7 +110,7 @@ const browserCode = [
   "^access/reach[.]ts$",
   "^ring/replication-factor[.]ts$",
   "^(toolkit|cli/health)/",
-  "^core/(async/backoff|fault-tolerance|format-time|frozen-table|ids|lists|partition-map|punctuation|random|record-splitter|text|token)[.]ts$",
+  "^core/(async/backoff|clock|fault-tolerance|format-time|frozen-table|ids|lists|partition-map|punctuation|random|record-splitter|text|token)[.]ts$",
   "^core/(expressions|formats|partiql)/",
   "^core/(errors|items/(attribute-value|decimal|nesting))[.]ts$",
   "^cli/format[.]ts$",
