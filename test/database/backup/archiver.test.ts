@@ -152,6 +152,22 @@ describe("point-in-time recovery", () => {
     });
   });
 
+  it("leaves no gap if changes are dropped while the round that has read them waits for the store", async () => {
+    const t = await startNode();
+    await t.enable();
+    await t.put("a", "1");
+    let second = 0;
+    t.node.objects.before = async (action, name) => {
+      if (action !== "put" || !name.includes("/log/")) return;
+      second = (await t.changes.readClock(0)).clock;
+      for (const partition of [0, 1]) await t.changes.mark(partition, { second, trimBelow: second });
+    };
+    await t.now();
+    expect(await t.readAt(await t.now())).toEqual(["a=1"]);
+    expect(await t.readAt(second)).toEqual(["a=1"]);
+    expect(t.archives.gapsOf(t.table())).toEqual([]);
+  });
+
   it("starts a new restorable period when it is turned off and on again", async () => {
     const t = await startNode();
     await t.enable();

@@ -102,6 +102,8 @@ describe("an outage of the object store that holds the backups", () => {
         return isLogged("point-in-time recovery will have a gap");
       });
       await db.deleteItem({ TableName: "long", Key: { id: { S: "large" } } });
+      // A round may have read the changes before they were dropped. It would store them if the store came back now.
+      await log.slowUntil(until("the gap is reported", () => isLogged("point-in-time recovery has a gap")));
       await log.writer.more(50);
     });
     await log.slowUntil(untilRestorable(db, "long"));
