@@ -291,6 +291,13 @@ describe("the Helm chart", needs("helm"), () => {
     expect(new Set(open(full, "egress"))).toEqual(new Set([53, 9000, 443, 6443, 8443, 4318]));
   });
 
+  it("lets nodes reach the agent of EKS Pod Identity only if they have no stored key for the object store", () => {
+    const blocksWith = (existingSecret: string) =>
+      everywhere(render({ values: { backups: { s3: { endpoint: "https://s3", existingSecret } } } }), "cidr");
+    expect(blocksWith("")).toEqual(["169.254.170.23/32", "fd00:ec2::23/128"]);
+    expect(blocksWith("s3-key")).toEqual([]);
+  });
+
   it("opens only the DynamoDB ports between the nodes and linked regions", () => {
     const portsOf = (direction: string) =>
       everywhere<object[]>(ofKind(full, "NetworkPolicy"), direction)

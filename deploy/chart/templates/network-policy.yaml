@@ -71,12 +71,14 @@ spec:
         {{- range list $port "443" | uniq }}
         - { port: {{ . }}, protocol: TCP }
         {{- end }}
+    {{- if not $.Values.backups.s3.existingSecret }}
     # The agent of EKS Pod Identity.
     - to:
         - ipBlock: { cidr: 169.254.170.23/32 }
         - ipBlock: { cidr: "fd00:ec2::23/128" }
       ports:
         - { port: 80, protocol: TCP }
+    {{- end }}
     {{- end }}
     {{- if or .Values.zones.fromNode .Values.trustServiceAccounts }}
     # The API server, which no label selects. Policies see its own port, not that of the Service `kubernetes`.
