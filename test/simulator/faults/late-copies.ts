@@ -28,7 +28,10 @@ export function lateCopies(run: Run): Disturbance {
         const blockedMs = clock.monotonicMs() - blockedFromMs;
         if (kind === "feed" && blockedMs > 0 && blockedMs < BLOCKED_MS && !run.nemesis.isHealed)
           throw new CoveyError("ServiceUnavailable", "the target has no majority");
-        if (!CLIENT_COMMANDS.has(kind) && random.next() < REPEATED) {
+        // A batch without an id would get a new one, and so be a second operation (R11).
+        const isSentOnce =
+          CLIENT_COMMANDS.has(kind) || (kind === "group" && options?.operationId === undefined);
+        if (!isSentOnce && random.next() < REPEATED) {
           const copy = Uint8Array.from(command);
           sendLater(run, clock, nextBetween(random, 0, LATE_MS), () =>
             partitions.write(partition, copy, options),
