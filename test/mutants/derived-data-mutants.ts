@@ -118,6 +118,11 @@ export const DERIVED_DATA_MUTANTS: readonly Mutant[] = [
     "X4",
     "the next run is sent before the last one is acknowledged",
     patch(FEEDER, "lane.isInFlight = true;", "lane.queue = lane.queue.slice(count);"),
+    patch(
+      FEEDER,
+      "runs.push({ target: lane.target,",
+      "if (lane.queue.length > 0) runs.push({ target: lane.target,",
+    ),
   ),
   mutant(
     "X4",
