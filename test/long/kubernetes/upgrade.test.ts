@@ -3,7 +3,7 @@
  * Method: installs the chart of 0.2.0 from the git history, with its image. Two pods write all the time.
  */
 import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { CLUSTER_VERSIONS } from "../../../core/version.js";
 import { RELEASE_COMMITS } from "../old-releases.js";
 import { Application, TABLE } from "./application.js";
@@ -61,7 +61,8 @@ it("a release of 0.2.0 is upgraded, grown and split while clients write", LONG_S
       const { partitions, split } = await release.topology();
       return partitions.length === 2 * SMALL.partitions && split === undefined;
     });
-    await release.expectPods(5);
+    // Some of the new partitions move after the split.
+    await vi.waitFor(() => release.expectPods(5), { timeout: 1_000 * WAIT_S, interval: 1_000 });
   });
   expect(report.disrupted, "steps in which requests failed, although none should").toEqual([]);
 });
