@@ -193,12 +193,11 @@ export const LONG_TESTS: Readonly<Record<string, LongTest>> = {
   kubernetes: {
     summary: "installs, scales, upgrades, repairs and restores Covey in the cluster that KUBECONFIG names",
     // One file kills a machine, which the others must not notice. A failed step leaves the cluster in an unknown state.
-    tasks: () => [
-      {
-        ...tests("kubernetes", filesMatching("long/kubernetes/**"), "alone", "--bail=1"),
+    tasks: () =>
+      each(filesMatching("long/kubernetes/**"), "alone", "--bail=1").map((task) => ({
+        ...task,
         needs: ["kubernetes"],
-      },
-    ],
+      })),
   },
   "git-install": {
     summary: "installs the last commit from a git URL and from its packed file, without root (git)",

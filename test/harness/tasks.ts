@@ -9,8 +9,8 @@ export function tests(name: string, files: readonly string[], load: Task["load"]
 }
 
 /** Returns a task for each test file. */
-export function each(files: readonly string[], load: Task["load"]): Task[] {
-  return files.map((file) => tests(file.replace(/^test\/|\.test\.ts$/g, ""), [file], load));
+export function each(files: readonly string[], load: Task["load"], ...flags: string[]): Task[] {
+  return files.map((file) => tests(file.replace(/^test\/|\.test\.ts$/g, ""), [file], load, ...flags));
 }
 
 /** Returns the task under a longer name, with these changes. */
