@@ -135,6 +135,7 @@ async function runOnce(
   const jobs = all.filter((job) => isChosen(job, flags));
   if (jobs.length === 0) program.error("No task has such a name; see --list.", { exitCode: 2 });
   if (flags.list) return list(jobs);
+  runner.keepReused(all);
   onChange(all);
   await run(runner, jobs, flags, () => onChange(all));
   finish(jobs, flags);

@@ -26,15 +26,21 @@ function repository() {
   });
   const file = join(root, "dist/results.jsonl");
   let seed = 0;
-  async function run(tasks: readonly Task[], { isFresh = false, startsMax = Infinity } = {}) {
+  const other = join(root, "dist/other.jsonl");
+  async function run(
+    tasks: readonly Task[],
+    { isFresh = false, startsMax = Infinity, storesIn = file, alsoReuses = [] as string[] } = {},
+  ) {
     write({ "dist/runs": "" });
     const builtAtMs = statSync(join(root, "dist/runs")).ctimeMs;
-    const results = new Results(file);
+    const results = new Results(storesIn);
+    const reused = isFresh ? [] : [results, ...alsoReuses.map((one) => new Results(one))];
     const runner = new Runner({
-      ...{ root, inputs: new Inputs(root), builtAtMs, results, reused: isFresh ? [] : [results] },
+      ...{ root, inputs: new Inputs(root), builtAtMs, results, reused },
       ...{ durations: { long: { seconds: 900, cpuSeconds: 900 } }, newSeed: () => ++seed, isVerbose: false },
     });
     const jobs = runner.plan(tasks);
+    runner.keepReused(jobs);
     await runner.run(
       jobs,
       () => undefined,
@@ -47,7 +53,7 @@ function repository() {
       report: report(jobs, results, "1.0.0"),
     };
   }
-  return { write, file, run };
+  return { write, file, other, run };
 }
 
 it("a task that has passed is not repeated or reported as a new pass, unless the run is fresh", async () => {
@@ -144,6 +150,26 @@ it("a failure stays in the report if the task is then skipped", async () => {
   const summary = JSON.stringify({ skips: ["test/a.test.ts needs root (1 skipped)"] });
   const { report } = await run([task("one", `echo '${summary}' > "$TEST_SUMMARY"`)]);
   expect(report).toMatch("- one, with seed 1 on");
+});
+
+it("a pass from the machine's cache is recorded once, and counts on a machine without that cache", async () => {
+  const { run, file, other } = repository();
+  await run([task("one")], { storesIn: other });
+  await run([task("one")], { alsoReuses: [other] });
+  await run([task("one")], { alsoReuses: [other] });
+  expect(new Results(file).all).toHaveLength(1);
+  expect(await run([task("one")])).toMatchObject({ runs: [], states: ["stored"] });
+});
+
+it("a pass from the machine's cache does not hide a recorded failure", async () => {
+  const { run, write, other } = repository();
+  const tasks = [task("both", "grep good page.md", ["test/a.test.ts", "test/b.test.ts"])];
+  await run(tasks, { storesIn: other });
+  write({ "page.md": "bad" });
+  await run(tasks);
+  write({ "page.md": "good" });
+  const { report } = await run(tasks, { alsoReuses: [other], startsMax: 0 });
+  expect(report).toMatch("- both, with seed 2 on");
 });
 
 it("the cache keeps only its newest results", async () => {

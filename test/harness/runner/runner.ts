@@ -96,6 +96,15 @@ export class Runner {
     return jobs.sort((a, b) => rankOf(a) - rankOf(b) || b.expected.seconds - a.expected.seconds);
   }
 
+  /** Copies the passes that the jobs take from another file to `results`, which then needs no other to go on. */
+  keepReused(jobs: readonly Job[]): void {
+    const { results } = this.#options;
+    const known = new Set(results?.all);
+    // An older pass must not come after a failure, where it would look like its fix.
+    const passes = jobs.flatMap(({ stored, lastFailure }) => (lastFailure ? [] : stored));
+    for (const pass of passes) if (!known.has(pass)) results?.add(pass);
+  }
+
   /** Runs the jobs that have pending entries, except those that `mayStart` refuses when their turn comes. */
   async run(
     jobs: readonly Job[],
