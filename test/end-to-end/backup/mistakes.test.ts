@@ -16,7 +16,7 @@ import { LocalNodes, MAIN } from "../../support/local-nodes.js";
 import { S3_CREDENTIALS, S3_ENVIRONMENT, startS3Server, type S3Server } from "../../support/s3-server.js";
 import { tableRequest } from "../../support/tables.js";
 import { balancedClient } from "../support/balanced-client.js";
-import { until } from "../support/waiting.js";
+import { until, WAIT_MS } from "../support/waiting.js";
 import { Program } from "../support/program.js";
 import { enableRecovery, itemsAt, itemsOfBackup, untilAvailable, untilRestorable } from "./harness.js";
 
@@ -27,6 +27,8 @@ const WITH_WRONG_CLOCK: readonly string[] = ["ahead", "jump"];
 const POLL_MS = 500;
 /** Several rounds of the archiver, and at least ten polls of every job. */
 const JOBS_MS = 10_000;
+/** The first round after 1,000 huge tables were created compresses, encrypts and uploads 100 MB of definitions. */
+const CATALOG_WAIT_MS = 4 * WAIT_MS;
 const orderWith = (value: string) => ({ id: { S: "order" }, value: { S: value } });
 
 let server: S3Server;
@@ -78,10 +80,10 @@ async function startNode(bucket: (typeof BUCKETS)[number], original?: LocalNodes
     setClock,
     put,
     available,
-    async createOrders(value: string): Promise<void> {
+    async createOrders(value: string, waitMs?: number): Promise<void> {
       await db.createTable(tableRequest(TableName, "id:S"));
       await put(value);
-      await enableRecovery(db, TableName);
+      await enableRecovery(db, TableName, waitMs);
     },
     async backUp(BackupName: string): Promise<string> {
       const arn = (await db.createBackup({ TableName, BackupName })).BackupDetails!.BackupArn!;
@@ -240,11 +242,11 @@ describe("operator mistakes with S3 as the backup store", needs("seaweedfs", "fa
           } as CreateTableInput);
       }),
     );
-    await node.createOrders("kept");
+    await node.createOrders("kept", CATALOG_WAIT_MS);
     await node.nodes.kill(0, "SIGTERM");
     const fresh = await startNode("catalog", node.nodes);
     expect(await fresh.covey("restore", "--dry-run")).toMatch(/orders[^]*exit 0$/);
-  });
+  }, 1_800_000);
 
   it("an operator can finish a DeleteTable that is stuck because S3 is down, by skipping the final backup", async () => {
     const node = await startNode("away");
