@@ -35,7 +35,8 @@ const random = new SeededRandom(SEED);
 const cluster = useBackupCluster({
   count: 4,
   initialMembers: 3,
-  ...(!IS_LONG && { environment: { COVEY_PARTITIONS: "4" } }),
+  // A new restore checks the folder within half of this time, and waits its turn behind the reads of running restores.
+  environment: { COVEY_REQUEST_TIMEOUT: "60s", ...(!IS_LONG && { COVEY_PARTITIONS: "4" }) },
 });
 const accounts = TABLES.flatMap((table) =>
   Array.from({ length: ACCOUNTS_PER_TABLE }, (_, i) => `${table}/${i}`),
