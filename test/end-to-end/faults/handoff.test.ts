@@ -153,7 +153,7 @@ async function writeWithoutIt(
   options: { filling: string; until: (writer: Writer) => Promise<void>; lanes?: number },
 ): Promise<string[]> {
   const { filling, until, lanes = LANES } = options;
-  const client = new CoveyClient({ endpoints: OTHERS.map((i) => nodes.grpc[i]!) });
+  const client = new CoveyClient({ endpoints: OTHERS.map((i) => nodes.grpc[i]!), requestTimeoutMs: WAIT_MS });
   const put = (id: string): Promise<unknown> =>
     client.putItem({ tableName: TABLE, item: { id, text: `message ${id}`, filling } });
   const writer = new Writer(Array.from({ length: lanes }, () => put));
