@@ -55,7 +55,8 @@ beforeAll(async () => {
 });
 beforeEach(({ onTestFailed }) =>
   onTestFailed(() => {
-    for (const { program } of machines.slice(0, 3)) console.log(program.output.slice(-4_000), program.errors);
+    // Machine d has no program until its test starts it.
+    for (const { program } of machines) console.log(program?.output.slice(-4_000), program?.errors);
   }),
 );
 afterAll(async () => {
