@@ -8,7 +8,7 @@ import { CoveyClient } from "../../../client/index.js";
 import { createMessageTable, putByCovey } from "../support/message-table.js";
 import { attempt, type RequestOutcome } from "../support/one-attempt.js";
 import { useNodes } from "../support/use-nodes.js";
-import { WAIT_MS } from "../support/waiting.js";
+import { PATIENT_CLIENT } from "../support/waiting.js";
 import { Writer } from "../support/writer.js";
 
 const TABLE = "messages";
@@ -28,7 +28,7 @@ describe("an eventually consistent read through the node that acknowledged the w
   });
 
   it("shows the write under load, and while another node is killed and comes back", async () => {
-    const client = new CoveyClient({ endpoints: [nodes().grpc[1]!], requestTimeoutMs: WAIT_MS });
+    const client = new CoveyClient({ endpoints: [nodes().grpc[1]!], ...PATIENT_CLIENT });
     const load = new Writer(Array.from({ length: 16 }, () => putByCovey(client, LOAD_TABLE)));
     await load.more(200);
     const reading = Promise.all(KINDS.map((kind) => missed(kind, 1, 1, READS)));

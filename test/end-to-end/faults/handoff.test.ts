@@ -14,7 +14,7 @@ import type { LocalNodes } from "../../support/local-nodes.js";
 import { untilFoundAlone } from "../support/alone.js";
 import { createMessageTable, missing, sdkClient } from "../support/message-table.js";
 import { metricOf, untilMetric } from "../support/metrics.js";
-import { WAIT_MS } from "../support/waiting.js";
+import { PATIENT_CLIENT, WAIT_MS } from "../support/waiting.js";
 import { useNodes } from "../support/use-nodes.js";
 import { Writer } from "../support/writer.js";
 
@@ -153,7 +153,7 @@ async function writeWithoutIt(
   options: { filling: string; until: (writer: Writer) => Promise<void>; lanes?: number },
 ): Promise<string[]> {
   const { filling, until, lanes = LANES } = options;
-  const client = new CoveyClient({ endpoints: OTHERS.map((i) => nodes.grpc[i]!), requestTimeoutMs: WAIT_MS });
+  const client = new CoveyClient({ endpoints: OTHERS.map((i) => nodes.grpc[i]!), ...PATIENT_CLIENT });
   const put = (id: string): Promise<unknown> =>
     client.putItem({ tableName: TABLE, item: { id, text: `message ${id}`, filling } });
   const writer = new Writer(Array.from({ length: lanes }, () => put));

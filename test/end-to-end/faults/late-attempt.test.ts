@@ -12,7 +12,7 @@ import { faketimeLibrary, removeFaketimeFiles } from "../../support/faketime.js"
 import { createMessageTable } from "../support/message-table.js";
 import { attempt, type RequestOutcome } from "../support/one-attempt.js";
 import { useNodes } from "../support/use-nodes.js";
-import { WAIT_MS } from "../support/waiting.js";
+import { PATIENT_CLIENT } from "../support/waiting.js";
 
 const TABLE = "messages";
 const keyOf = (id: string) => ({ id: { S: id } });
@@ -54,7 +54,7 @@ describe("a write that is stuck in a frozen coordinator while the client retries
     const first = put(coordinator, "1", invocationId, 1);
     await untilDone(() => put(other, "1", invocationId, 2));
     await untilDone(() => put(other, "2", randomUUID(), 1));
-    const client = new CoveyClient({ endpoints: [nodes().grpc[other]!], requestTimeoutMs: WAIT_MS });
+    const client = new CoveyClient({ endpoints: [nodes().grpc[other]!], ...PATIENT_CLIENT });
     await writeMany(client, LATER_WRITES);
     client.close();
     thaw();

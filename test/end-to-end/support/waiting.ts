@@ -8,6 +8,12 @@ import { setTimeout as delay } from "node:timers/promises";
 export const WAIT_MS = 180_000;
 const POLL_MS = 50;
 
+/** The options of a CoveyClient that only makes load. It retries until the deadline, also if a starved node throttles it. */
+export const PATIENT_CLIENT = {
+  requestTimeoutMs: WAIT_MS,
+  retryPolicy: { attemptsMax: 10_000, delayMsMin: 20, delayMsMax: 1_000 },
+};
+
 /** Polls until `isSo` returns true. Rejects on timeout, naming `what`, or if `isSo` rejects. */
 export async function until(
   what: string,
