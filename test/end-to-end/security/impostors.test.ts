@@ -142,7 +142,10 @@ it("the cluster stays ready when an outsider forges gossip from its nodes", asyn
 });
 
 it("a process started on a copy of a running node's data directory exits before it serves", async () => {
+  // A running node renames and deletes files, so a copy could fail to find one that it has listed.
+  const thaw = nodes().freeze([0]);
   cpSync(nodes().dataDirectory(0), nodes().dataDirectory(3), { recursive: true });
+  thaw();
   await expect(nodes().restart(3)).rejects.toThrow(EXITS_AS_COPY);
   await nodes().kill(3);
   expect(nodes().log(3)).not.toContain('"msg":"ready"');
