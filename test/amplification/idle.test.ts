@@ -4,7 +4,7 @@
  */
 import { Session } from "node:inspector/promises";
 import { pathToFileURL } from "node:url";
-import { expect, it } from "vitest";
+import { beforeAll, expect, it } from "vitest";
 import { IdentityCatalog } from "../../access/identities/identity-catalog.js";
 import { GlobalAdmin } from "../../database/global/global-admin.js";
 import { SimulatedCluster, startCluster } from "../simulator/cluster.js";
@@ -73,30 +73,34 @@ async function addTable(
   for (const [operation, input] of then) await cluster.insist(operation, { TableName, ...input });
 }
 
+const session = new Session();
+
+// Count from the start. V8 optimizes nothing while it counts, except a function that it had already chosen, whose calls are then missed.
+beforeAll(async () => {
+  session.connect();
+  await session.post("Profiler.enable");
+  await session.post("Profiler.startPreciseCoverage", { callCount: true });
+  return () => session.disconnect();
+});
+
 /** Lets the cluster become idle, and resolves to the calls of each function in the next `MINUTES`. */
 async function idleCalls({ world }: SimulatedCluster): Promise<Map<string, number>> {
   await world.run(world.nowMs + 120_000);
-  const session = new Session();
-  session.connect();
-  try {
-    await session.post("Profiler.enable");
-    await session.post("Profiler.startPreciseCoverage", { callCount: true });
-    await world.run(world.nowMs + MINUTES * 60_000);
-    const calls = new Map<string, number>();
-    for (const { url, functions } of (await session.post("Profiler.takePreciseCoverage")).result) {
-      const file = url
-        .replace(`${pathToFileURL(REPOSITORY).href.replace(/\/$/, "")}/`, "")
-        .replace(/^dist\//, "");
-      if (file === url || /^(test|node_modules)\//.test(file)) continue;
-      for (const { functionName, ranges } of functions) {
-        const name = `${file} ${functionName}`;
-        calls.set(name, (calls.get(name) ?? 0) + ranges[0]!.count);
-      }
+  // This resets the counts.
+  await session.post("Profiler.takePreciseCoverage");
+  await world.run(world.nowMs + MINUTES * 60_000);
+  const calls = new Map<string, number>();
+  for (const { url, functions } of (await session.post("Profiler.takePreciseCoverage")).result) {
+    const file = url
+      .replace(`${pathToFileURL(REPOSITORY).href.replace(/\/$/, "")}/`, "")
+      .replace(/^dist\//, "");
+    if (file === url || /^(test|node_modules)\//.test(file)) continue;
+    for (const { functionName, ranges } of functions) {
+      const name = `${file} ${functionName}`;
+      calls.set(name, (calls.get(name) ?? 0) + ranges[0]!.count);
     }
-    return calls;
-  } finally {
-    session.disconnect();
   }
+  return calls;
 }
 
 /** Expects each further definition that `add` makes to cost fewer than `callsMax` calls in a minute. */
