@@ -10,6 +10,7 @@ import {
 import { throttled, unknownOutcome } from "../../core/errors.js";
 import { canceled } from "../../database/operations/transactions/cancellation.js";
 import { startDatabaseFixture, type DatabaseFixture } from "../node/grpc/database-fixture.js";
+import { gate } from "./scripted-cluster.js";
 
 const tableName = "accounts";
 const ATTEMPTS = 4;
@@ -127,6 +128,13 @@ describe("the client's transactions", () => {
   it("all commit once when they contend for the same items", async () => {
     client.close();
     client = connect(200, 50);
+    // Hold the commits until all have arrived, or each might end before the next.
+    const together = gate();
+    node.database.respond = async (execution) => {
+      if (sent().operations.length === 10) together.open();
+      await together.opened;
+      return await node.execute(execution);
+    };
     await Promise.all(Array.from({ length: 10 }, () => transfer().commit()));
     expect(await balances()).toEqual([90, 110]);
     expect(new Set(sent().operations).size).toBeGreaterThan(10);
