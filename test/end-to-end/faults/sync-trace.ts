@@ -10,13 +10,14 @@ export interface Sync {
 
 /**
  * Returns a command prefix that logs a node's syncs to the file `trace`. strace detaches (-D), so the node remains our
- * direct child.
+ * direct child. The seccomp filter lets other system calls run without a stop.
  */
 export function tracedTo(trace: string): string[] {
   return [
     "strace",
     "-f",
     "-D",
+    "--seccomp-bpf",
     "-q",
     "-y",
     "-ttt",

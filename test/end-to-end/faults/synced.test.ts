@@ -16,8 +16,9 @@ const WRITES = 100;
 const PARTITIONS = 8;
 const CLOCK_TICKS = 20;
 const WAL = /\/(\d+\.log|journal)$/;
-/** Interval between a node's background syncs. */
+/** In each interval, a node that takes writes syncs a checkpoint and its store's generation (R16). */
 const UPKEEP_MS = 1_000;
+const SYNCS_PER_UPKEEP = 2;
 const NODES = 3;
 
 interface Seen {
@@ -39,7 +40,9 @@ describe.each([
     says: "is acknowledged without waiting for a sync",
     // Allow for each node's background syncs, and for one ballot change per group.
     holds: ({ syncs, durationMs }: Seen) =>
-      expect(syncs).toBeLessThanOrEqual(NODES * (durationMs / UPKEEP_MS + 1 + PARTITIONS + 1)),
+      expect(syncs).toBeLessThanOrEqual(
+        NODES * (SYNCS_PER_UPKEEP * (durationMs / UPKEEP_MS + 1) + PARTITIONS + 1),
+      ),
   },
 ])("with durability $durability a write", needs("strace"), ({ durability, says, holds }) => {
   const trace = (i: number, directory: string): string => join(directory, `syncs-of-node-${i}`);
