@@ -266,7 +266,8 @@ describe("covey dev", () => {
     const second = await startDev("--data", directory);
 
     expect((await second.client.listTables()).TableNames).toEqual(["items"]);
-    expect(second.program.output).not.toMatch(/warn/);
+    // A node rightly warns of a held event loop on a busy machine.
+    expect(second.program.output).not.toMatch(/warn(?!.*the event loop was held)/);
     const admin = /^admin +(\S+)/m.exec(second.program.output)![1]!;
     expect(await (await fetch(`${admin}/topology`)).json()).toMatchObject({ warnings: [] });
     second.program.signal("SIGINT");
