@@ -1,9 +1,10 @@
 /**
- * Holds what an operation sends, writes and allocates on three nodes to `bench/budgets.ts`. Four things make these counts
+ * Holds what an operation sends, writes and allocates on three nodes to `bench/budgets.ts`. Five things make these counts
  * nearly the same on every machine:
  *
  * - Requests come in waves. A node is stopped while its wave is sent, so it finds all of them in one turn.
  * - V8's optimizing compilers are off, because they remove allocations at unpredictable times.
+ * - The nodes' monotonic clocks run slowly, so a wave fits into a time slice on a slow machine too.
  * - The gate runs nothing beside it. A node that waits for a core ends its turns early, and so sends smaller batches.
  * - Each count is the least of several rounds, because timers and background work only add to it.
  */
@@ -20,13 +21,14 @@ const WAVES = 12;
 const [ROUNDS_MIN, ROUNDS_MAX] = [6, 40];
 /** The cache holds the first number of items several times, and a small part of the second. */
 const [CACHED_ITEMS, ITEMS] = [200, 5_000];
+const SLOW_CLOCK = "const now = performance.now.bind(performance); performance.now = () => now() / 4;";
 
 let cluster: BenchCluster;
 beforeAll(async () => {
   cluster = await BenchCluster.start({
     nodes: NODES,
     flags: ["--cache-size", "512KiB"],
-    nodeFlags: ["--max-opt=1"],
+    nodeFlags: ["--max-opt=1", "--import", `data:text/javascript,${SLOW_CLOCK}`],
     countsHeap: true,
   });
   await cluster.fill(ITEMS);
