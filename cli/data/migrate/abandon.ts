@@ -4,7 +4,7 @@ import { keyOf, keySchemaOf } from "../../../toolkit/keys.js";
 import { MIGRATING_TAG } from "../../../toolkit/stack-tags.js";
 import { deleteTable } from "../../../toolkit/tables.js";
 import { scanAll } from "./digests.js";
-import { detach, reattach } from "./existing-target.js";
+import { detach, isEmpty, reattach } from "./existing-target.js";
 import { canEndStream, restoreTtl } from "./finish.js";
 import { addMissingIndexes } from "./indexes.js";
 import { MOVED_BACK_TAG, originTags } from "./origin.js";
@@ -52,8 +52,8 @@ export async function removeStaleMarks(run: Run): Promise<void> {
 
 async function restore(run: Run, progress: ProgressTable, target: TableDescription): Promise<void> {
   const { settings, origin, stream } = progress.state;
-  // Nothing is written to the target before the source's stream is on.
-  if (origin === undefined && stream !== undefined) {
+  // Nothing is written to the target before the source's stream is on. Each `detach` ends a stream, and a table can have only so many.
+  if (origin === undefined && stream !== undefined && !(await isEmpty(run))) {
     await detach(run, progress);
     await empty(run, progress, target);
   }

@@ -136,6 +136,22 @@ describe.concurrent("covey migrate --stack", { timeout: IS_LONG ? 1_200_000 : 24
     expect(await stack.leftovers()).toEqual([]);
   });
 
+  it("can be given up although many attempts were killed after they had put the stream back", async () => {
+    const stack = await Stack.create("Stubborn", ["Orders"]);
+    const before = await stack.settings(covey);
+    await stack.transact(aws, 1);
+    await stack.migrate({ verify: true });
+    const fault: Fault = async (name, _input, send) => {
+      const output = await send();
+      if (name === "PutResourcePolicy") throw new Error("killed");
+      return output;
+    };
+    for (let attempt = 0; attempt <= 8; attempt++)
+      await expect(stack.migrate({ abandon: true }, { fault })).rejects.toThrow("killed");
+    await stack.migrate({ abandon: true });
+    expect([await stack.items(covey), await stack.settings(covey)]).toEqual([[[]], before]);
+  });
+
   it("does not give up a migration that has finished while it asked, and frees a stack whose progress is gone", async () => {
     const stack = await Stack.create("Asked", ["Carts"]);
     await stack.transact(aws, 1);
