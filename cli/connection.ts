@@ -79,6 +79,13 @@ export function secretSourceOf(options: ConnectionOptions, environment: NodeJS.P
   return { clusterSecretCommand: environment["COVEY_CLUSTER_SECRET_COMMAND"] || undefined };
 }
 
+export const NO_TLS = "the port does not use TLS; if that is intended, set COVEY_TLS=false";
+
+/** Whether a TLS handshake has failed because the other side answered in plaintext. */
+export function lacksTls({ message }: Error): boolean {
+  return /wrong version number|packet length too long/.test(message);
+}
+
 export class Connection {
   readonly #options: ConnectionOptions;
   readonly #environment: NodeJS.ProcessEnv;
@@ -251,12 +258,9 @@ export class Connection {
     } catch (error) {
       // Retry in plaintext if a loopback port does not speak TLS, because by default a loopback cluster has a secret
       // but no TLS. Never do this for any other address.
-      const isPlain = /wrong version number|packet length too long/.test((error as Error).message);
-      if (!isPlain) throw error;
+      if (!lacksTls(error as Error)) throw error;
       if (!LOOPBACK.test(address) || this.#environment["COVEY_TLS"] === "true")
-        throw new Error("the port does not use TLS; if that is intended, set COVEY_TLS=false", {
-          cause: error,
-        });
+        throw new Error(NO_TLS, { cause: error });
       return await use(`http://${address}`);
     }
   }

@@ -53,6 +53,8 @@ export class ClusterConnections {
   #refreshedMs = -Infinity;
   /** The node or seed address that most recently returned this cluster's topology. */
   #topologySource: string | undefined;
+  /** Why the topology could not be fetched. A request that runs out of time during the next fetch reports this. */
+  #fetchFailure: unknown;
   #closed = false;
 
   constructor(options: ClusterConnectionsOptions) {
@@ -142,9 +144,11 @@ export class ClusterConnections {
   }
 
   /** Builds the error for a request that cannot get the topology from any node. */
-  unreachableError(cause?: unknown): CoveyError {
+  unreachableError(): CoveyError {
     const asked = this.#options.endpoints.join(", ");
-    return new CoveyError("ServiceUnavailable", `no node responds at ${asked}`, { cause });
+    const cause = this.#fetchFailure;
+    const reason = cause instanceof Error ? ` (${cause.message.trim()})` : "";
+    return new CoveyError("ServiceUnavailable", `no node responds at ${asked}${reason}`, { cause });
   }
 
   close(): void {
@@ -165,15 +169,16 @@ export class ClusterConnections {
         if (this.#closed) break;
         this.routes.update(topologyOf(response.topology ?? {}));
         this.#topologySource = address;
+        this.#fetchFailure = undefined;
         this.#closeRemovedNodes();
         return;
       } catch (error) {
         if (this.#topologySource === address) this.#topologySource = undefined;
-        if (!isAccessRefusal(cause)) cause = error;
+        if (!isAccessRefusal(cause)) this.#fetchFailure = cause = error;
       }
     }
     if (this.#closed) throw new CoveyError("ServiceUnavailable", "the client is closed", { cause });
-    throw isAccessRefusal(cause) ? cause : this.unreachableError(cause);
+    throw isAccessRefusal(cause) ? cause : this.unreachableError();
   }
 
   /**

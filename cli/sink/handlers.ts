@@ -1,7 +1,8 @@
 /** Runs the worker of `covey sink` or `covey function run`. It is loaded on demand, so that other commands do not load the sinks and the client. */
-import { Connection, type ConnectionOptions, type FollowedOptions } from "../connection.js";
+import { Connection, lacksTls, NO_TLS, type ConnectionOptions, type FollowedOptions } from "../connection.js";
 import { CommandError } from "../command-context.js";
 import type { Clock } from "../../core/clock.js";
+import { CoveyError } from "../../core/errors.js";
 import { StartError } from "../../core/start-error.js";
 import { NO_LIMIT, type SINK_KINDS } from "../../core/subscriptions/subscription.js";
 import { SystemClock } from "../../core/system.js";
@@ -105,7 +106,8 @@ export async function runWorker({ name, options, start, isHung }: Worker): Promi
     metrics?.close();
     connection?.stop();
     if (!(error instanceof StartError || error instanceof CommandError)) throw error;
-    process.stderr.write(`covey: ${error.message}\n`);
+    const isPlain = error.cause instanceof CoveyError && lacksTls(error.cause);
+    process.stderr.write(`covey: ${isPlain ? `cannot connect to ${nodes}: ${NO_TLS}` : error.message}\n`);
     process.exitCode = EXIT_CANNOT_START;
     return;
   }

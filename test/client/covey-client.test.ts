@@ -401,7 +401,7 @@ describe("CoveyClient", () => {
   it("fails a write, and reports it as not applied, when no node can be reached", async () => {
     const client = connect({ endpoints: ["127.0.0.1:1"], requestTimeoutMs: 300, attemptTimeoutMs: 100 });
     const error = await client.putItem(chat("x")).catch((thrown: unknown) => thrown);
-    const message = "no node responds at 127.0.0.1:1";
+    const message = expect.stringMatching(/^no node responds at 127\.0\.0\.1:1 \(.*ECONNREFUSED/);
     expect(error).toMatchObject({ code: "ServiceUnavailable", outcome: "none", message });
   });
 

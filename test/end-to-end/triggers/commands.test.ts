@@ -114,3 +114,9 @@ it("pauses, resumes and deletes a sink", { timeout: 120_000 }, async () => {
   await shell.ok("covey trigger delete archive --yes");
   expect(await statuses("archive")).toEqual([]);
 });
+
+it("a worker that expects TLS says that the port has none", async () => {
+  writeFileSync(shell.path("book.cjs"), "exports.handler = async () => {};\n");
+  const { stderr } = await shell.run("COVEY_TLS=true covey function run book --handler book.handler");
+  expect(stderr).toMatch(/^covey: cannot connect to .*: the port does not use TLS; .* COVEY_TLS=false$/m);
+});
