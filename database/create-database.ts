@@ -21,7 +21,8 @@ import type { Services } from "./operations/operation.js";
 import { reauthorize } from "./operations/reauthorize.js";
 import { FailuresTable } from "./operations/subscriptions/failures-table.js";
 import { sweepProgress } from "./operations/subscriptions/progress-table.js";
-import { handledSeconds, statuses } from "./operations/subscriptions/status.js";
+import { HandledSeconds } from "./operations/subscriptions/handled-seconds.js";
+import { statuses } from "./operations/subscriptions/status.js";
 import { matchSettings } from "./operations/tables/match-settings.js";
 import { DEFAULT_STEP_DELAY_MS, ReferenceTime } from "./reference-time.js";
 import { LocalReads } from "./replica/local-reads.js";
@@ -74,12 +75,13 @@ export function createDatabase(dependencies: DatabaseDependencies): DatabaseWith
     clusterMs: changeRows.clusterMs,
     stepDelayMs,
   });
+  const handledSeconds = new HandledSeconds();
   const backup = createBackupServices(dependencies.backup, {
     ...dependencies,
     time,
     lastRecovery,
     account,
-    handled: (before) => handledSeconds(before, services),
+    handled: (before) => handledSeconds.read(before, services),
   });
   const backupStatus = new BackupStatus(backup, tables);
   const regions = new Regions({

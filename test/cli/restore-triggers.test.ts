@@ -1,5 +1,7 @@
 /** After the loss of a cluster, each change in a restored table has been handled by its triggers, or is among their failures (N11). */
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { pause } from "../../core/async/pause.js";
+import { decodeCommand } from "../../database/commands/write-command.js";
 import type { ChangeEvent } from "../../sinks/change-event.js";
 import { FunctionWorker } from "../../sinks/function/function-worker.js";
 import { runFor, runThrough, runUntil } from "../support/run-clock.js";
@@ -113,9 +115,9 @@ it("a restore says so if it cannot know what a table's triggers had not handled"
   expect(notes.at(-2)).toContain("its triggers never get the changes that they had not handled");
 });
 
-it("a restore adds an unhandled change although the clocks of its partition were five seconds ahead", async () => {
+it("a restore adds an unhandled change although the clocks of its partition were a minute ahead", async () => {
   const { old, lose } = twoClusters();
-  old.node.clusterTimeBehindMs = 5_000;
+  old.node.clusterTimeBehindMs = 60_000;
   await old.create(TableName, { StreamSpecification });
   const id = await createTrigger(old, "book");
   await runFor(old.node.clock, 20_000);
@@ -126,4 +128,60 @@ it("a restore adds an unhandled change although the clocks of its partition were
   const fresh = await lose();
   expect((await fresh.restore()).error).toBe("");
   expect(await replay(fresh, id, "book")).toEqual(["INSERT waiting  "]);
+});
+
+it("a restore adds an unhandled change of a transaction that was applied long after its decision", async () => {
+  const { old, lose } = twoClusters();
+  const { clock, partitions } = old.node;
+  await old.create(TableName, { StreamSpecification });
+  const id = await createTrigger(old, "book");
+  const { seen, stop } = await serve(old, "book");
+  await runFor(clock, 20_000);
+  const write = partitions.write.bind(partitions);
+  vi.spyOn(partitions, "write").mockImplementation(async (partition, bytes, options) => {
+    const command = decodeCommand(bytes);
+    if (command.kind === "transaction" && command.step === "finish")
+      await pause(clock, 20_000, new AbortController().signal);
+    return await write(partition, bytes, options);
+  });
+  const ids = [..."abcdef"];
+  const TransactItems = ids.map((S) => ({ Put: { TableName, Item: { id: { S } } } }));
+  const transaction = old.node.run("TransactWriteItems", { TransactItems });
+  // The partition that decides applies its items at once.
+  await runFor(clock, 10_000);
+  await stop();
+  await Promise.all([transaction, runFor(clock, 60_000)]);
+  await old.archived();
+
+  const fresh = await lose();
+  expect((await fresh.restore()).error).toBe("");
+  expect(await fresh.ids(TableName)).toEqual([...ids, "first"]);
+  expect(seen.length).toBeLessThan(ids.length);
+  const replayed = await replay(fresh, id, "book");
+  expect(new Set([...seen, ...replayed])).toEqual(new Set(ids.map((one) => `INSERT ${one}  `)));
+});
+
+it("a restore leaves out the older changes of a trigger that was always a little behind", async () => {
+  const { old, lose } = twoClusters();
+  await old.create(TableName, { StreamSpecification });
+  const id = await createTrigger(old, "book", { MaximumBatchingWindowInSeconds: 2 });
+  const { seen, stop } = await serve(old, "book");
+  const lines: string[] = [];
+  const putFor = async (seconds: number): Promise<void> => {
+    for (let left = 2 * seconds; left > 0; left--) {
+      await old.put(TableName, String(lines.length));
+      lines.push(`INSERT ${lines.length}  `);
+      await runFor(old.node.clock, 500);
+    }
+  };
+  await putFor(60);
+  await stop();
+  await putFor(20);
+  await old.archived();
+
+  const fresh = await lose();
+  expect((await fresh.restore()).error).toBe("");
+  const replayed = await replay(fresh, id, "book");
+  expect(new Set([...seen, ...replayed])).toEqual(new Set(lines));
+  expect(lines.slice(0, 80).filter((line) => replayed.includes(line))).toEqual([]);
 });

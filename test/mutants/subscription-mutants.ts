@@ -191,20 +191,29 @@ export const SUBSCRIPTION_MUTANTS: readonly Mutant[] = [
   ),
   caughtBy("lostTriggers")(
     "N11",
-    "a round takes a stream record's time for cluster time",
-    patch("database/operations/subscriptions/status.ts", ") - CLOCK_OFFSET_MS_MAX;", ");"),
+    "a round takes a stream record's time for the second of its change",
+    patch(
+      "database/operations/subscriptions/handled-seconds.ts",
+      "if (last > 0) return last;",
+      "if (last > 0) return Math.floor(oldestMsOf(backlogs) / 1_000) - 6;",
+    ),
+  ),
+  caughtBy("lostTriggers")(
+    "N11",
+    "a round does not wait for a trigger to pass its watermark",
+    patch("database/operations/subscriptions/handled-seconds.ts", "if (isPassed) {", "if (true) {"),
   ),
   caughtBy("lostTriggers")(
     "N11",
     "a round passes failures whose table cannot be restored yet",
     patch(
-      "database/operations/subscriptions/status.ts",
+      "database/operations/subscriptions/handled-seconds.ts",
       "windowOf(failures).length === 0",
       "windowOf(failures).length < 0",
     ),
     patch(
-      "database/operations/subscriptions/status.ts",
-      "can bring back yet.\n      await services.tables.refresh();",
+      "database/operations/subscriptions/handled-seconds.ts",
+      "can bring back yet.\n    await services.tables.refresh();",
     ),
   ),
   mutant(

@@ -1,7 +1,8 @@
 /** Finds the changes that a lost cluster's triggers had not handled. They are in its archives, but in no stream (N11). */
 import { z } from "zod";
 import { STREAM_RETENTION_MS } from "../../replica/retain-write.js";
-import { derivedDataOf, enabledStream } from "../../tables/derived-data.js";
+import { derivedDataOf, enabledStream, type TableStream } from "../../tables/derived-data.js";
+import type { Subscription } from "../../tables/subscriptions.js";
 import type { Point } from "../objects/point.js";
 import { pointIn, type ArchiveSpan } from "./archive-record.js";
 import type { BackedUpTable } from "./backup-record.js";
@@ -22,6 +23,11 @@ export interface Unhandled {
   readonly backlogs: Backlog[];
 }
 
+/** Returns the time from which a trigger gets the changes. */
+export function beganMsOf({ start, createdAtMs }: Subscription, stream: TableStream): number {
+  return start === "TRIM_HORIZON" ? stream.createdAtMs : createdAtMs;
+}
+
 /** Returns undefined if no trigger has a backlog at `second`. `handled` is the round's. */
 export function unhandledAt(
   table: BackedUpTable,
@@ -33,9 +39,9 @@ export function unhandledAt(
   const span = window.find(({ from, to }) => from <= second && second <= to);
   if (stream === undefined || span === undefined) return undefined;
   const backlogs = (table.subscriptions ?? []).flatMap((trigger): Backlog[] => {
-    const { id: triggerId, kind, streamId, streamLabel, start, createdAtMs, settings } = trigger;
-    const beganMs = start === "TRIM_HORIZON" ? stream.createdAtMs : createdAtMs;
-    // These times may come from a clock that was ahead, so they count only until a round has read the trigger.
+    const { id: triggerId, kind, streamId, streamLabel, settings } = trigger;
+    const beganMs = beganMsOf(trigger, stream);
+    // That time may come from a clock that was ahead, so it counts only until a round has read the trigger.
     const known = handled[triggerId] || Math.floor(beganMs / 1_000) - 1;
     const since = Math.max(known, second - STREAM_RETENTION_MS / 1_000, span.from);
     if (kind !== "trigger" || streamId !== stream.id || since >= second) return [];

@@ -73,6 +73,19 @@ export class Orders {
     await (random.next() < 0.25 ? this.#delete(random, pk) : this.#put(random, pk));
   }
 
+  /** Tries once to put two items in a transaction. A fault can make it apply one of them long after the other. */
+  async transact(random: Random): Promise<void> {
+    const { world } = this.cluster;
+    const startMs = world.nowMs;
+    const ids = [0, 1].map(() => `${this.#prefix}${++this.#count}`);
+    const TransactItems = ids.map((id) => ({
+      Put: { TableName, Item: { pk: { S: `pair ${id}` }, value: { S: id }, ...attributesOf(random) } },
+    }));
+    const outcome = await this.cluster.anyNode(random)?.execute("TransactWriteItems", { TransactItems });
+    for (const id of ids)
+      this.writes.set(id, { startMs, endMs: outcome?.end === "ok" ? world.nowMs : Infinity });
+  }
+
   /** Inserts an item that every filter lets pass, and resolves to the id of that change. */
   async insertRed(random: Random): Promise<string> {
     for (; ; await this.cluster.world.sleep(100)) {

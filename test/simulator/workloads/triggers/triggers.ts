@@ -86,6 +86,10 @@ class Triggers implements Workload {
       run.clients({ name: "order writer", count: 3, pauseMs: 900, signal }, (random) =>
         this.#orders.write(random),
       ),
+      this.#losses &&
+        run.clients({ name: "order transactions", pauseMs: 500, signal }, (random) =>
+          this.#orders.transact(random),
+        ),
       ...this.#triggers.map(async (trigger) => {
         await this.#create(trigger, streamArn);
         await run.clients({ name: `operator of ${trigger.qualifier}`, pauseMs: 12_000, signal }, (random) =>
