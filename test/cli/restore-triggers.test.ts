@@ -1,6 +1,7 @@
 /** After the loss of a cluster, each change in a restored table has been handled by its triggers, or is among their failures (N11). */
 import { expect, it, onTestFinished, vi } from "vitest";
 import { pause } from "../../core/async/pause.js";
+import { CoveyError } from "../../core/errors.js";
 import { decodeCommand } from "../../database/commands/write-command.js";
 import type { ChangeEvent } from "../../sinks/change-event.js";
 import { FunctionWorker } from "../../sinks/function/function-worker.js";
@@ -144,7 +145,7 @@ it("a restore adds an unhandled change of a transaction that was applied long af
       await pause(clock, 20_000, new AbortController().signal);
     return await write(partition, bytes, options);
   });
-  const ids = [..."abcdef"];
+  const ids = ["a", "b", "c", "d", "e", "f"];
   const TransactItems = ids.map((S) => ({ Put: { TableName, Item: { id: { S } } } }));
   const transaction = old.node.run("TransactWriteItems", { TransactItems });
   // The partition that decides applies its items at once.
@@ -184,4 +185,21 @@ it("a restore leaves out the older changes of a trigger that was always a little
   const replayed = await replay(fresh, id, "book");
   expect(new Set([...seen, ...replayed])).toEqual(new Set(lines));
   expect(lines.slice(0, 80).filter((line) => replayed.includes(line))).toEqual([]);
+});
+
+it("a restore adds a change that was given up before the table of failures could be restored", async () => {
+  const { old, lose } = twoClusters();
+  await old.create(TableName, { StreamSpecification });
+  const unavailable = new CoveyError("ServiceUnavailable", "no base can be made");
+  vi.spyOn(old.node.database.backup.changes, "scanItems").mockRejectedValue(unavailable);
+  const id = await createTrigger(old, "book", { MaximumRetryAttempts: 0 });
+  const { stop } = await serve(old, "book", "bad");
+  await old.put(TableName, "bad");
+  await runFor(old.node.clock, 20_000);
+  await stop();
+  await old.archived();
+
+  const fresh = await lose();
+  await fresh.restore();
+  expect(await replay(fresh, id, "book")).toEqual(["INSERT bad  "]);
 });

@@ -19,6 +19,11 @@ export const SUBSCRIPTION_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     "N1",
+    "a node that has missed a pause starts a worker",
+    patch(SYNC, "share: mayBegin ? share : 0,", "share,"),
+  ),
+  mutant(
+    "N1",
     "a subscription's progress is replaced although it has changed",
     patch(
       "database/operations/subscriptions/progress-table.ts",

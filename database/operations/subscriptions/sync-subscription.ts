@@ -1,4 +1,5 @@
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
+import { within } from "../../../core/async/within.js";
 import { CoveyError } from "../../../core/errors.js";
 import { PARTITIONS_MAX, tokensOf, type PartitionMap } from "../../../core/partition-map.js";
 import type { Assignment, Grant, SyncRequest, SyncResponse } from "../../../core/subscriptions/leases.js";
@@ -32,6 +33,8 @@ import { updateProgress } from "./progress-table.js";
 
 /** All workers replace the one item that has all leases, so they must do it less often as either number grows. */
 const INTERVAL_MS = { min: 250, perLease: 4, perWorker: 75 };
+/** Well below the time limit of a heartbeat. */
+const REFRESH_MS = 1_000;
 const COUNT: Shape = { kind: "integer", javaType: "Long", min: 0, required: true };
 
 /** A worker's heartbeat. It saves the worker's checkpoints, and tells it which leases it holds (N1 to N6). */
@@ -105,17 +108,17 @@ export const syncSubscription: Operation<SyncRequest> = {
 
     const reported = new Set(request.leases.map(({ token }) => token));
     const held = progress.leases.filter(({ owner }) => owner === request.workerId);
+    const granted = held.filter(({ token }) => !reported.has(token!));
+    const mayBegin = granted.length === 0 || (await isStillEnabled(input.id, services));
     const isClosed = (lease: Lease): boolean =>
       stream?.disabledAtMs !== undefined || childrenOf(lease, map).length > 0;
     const isCurrent = request.revision === found.subscription.revision;
     return jsonResponse({
       assignment: isCurrent ? undefined : assignmentOf(found, stream, services),
       held: held.map(({ token }) => token!),
-      granted: held
-        .filter(({ token }) => !reported.has(token!))
-        .map((one) => grantOf(one, stream!, map, services)),
+      granted: granted.map((one) => grantOf(one, stream!, map, services)),
       closed: held.filter(isClosed).map(({ token }) => token!),
-      share,
+      share: mayBegin ? share : 0,
       intervalMs: Math.max(
         INTERVAL_MS.min,
         INTERVAL_MS.perLease * progress.leases.length,
@@ -126,6 +129,17 @@ export const syncSubscription: Operation<SyncRequest> = {
     } satisfies SyncResponse);
   },
 };
+
+/**
+ * A node may have missed a pause that has been reported as complete, because no lease had an owner (N1). So it looks again
+ * once its grants are stored. If the system group does not answer, its own copy decides, and delivery goes on.
+ */
+async function isStillEnabled(id: string, services: Services): Promise<boolean> {
+  await within(services.clock, REFRESH_MS, () => services.tables.refresh()).catch((error: unknown) => {
+    if (!(error instanceof CoveyError)) throw error;
+  });
+  return requireSubscription(id, services).subscription.isEnabled;
+}
 
 /** `progress` must have the children of all ended shards. */
 export function hasEnded({ leases }: Progress, stream: TableStream | undefined): boolean {

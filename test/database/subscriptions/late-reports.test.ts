@@ -1,9 +1,10 @@
-/** Heartbeats that must change nothing: late ones, those on a forgotten grant (N3), and those at a node without the time (N1). */
-import { expect, it } from "vitest";
+/** Heartbeats that must change nothing: late ones, those on a forgotten grant (N3), and those at a node without the time or behind (N1). */
+import { expect, it, vi } from "vitest";
 import { PartitionMap } from "../../../core/partition-map.js";
 import type { SyncRequest } from "../../../core/subscriptions/leases.js";
 import { ChangeRows } from "../../../database/replica/change-rows.js";
 import { liveWorkers, newProgress, sync, type Progress } from "../../../database/subscriptions/progress.js";
+import { runThrough } from "../../support/run-clock.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
 
@@ -30,13 +31,35 @@ it("a report on a grant that an unsafe recovery has lost does not move another s
   expect(after.leases.map(({ checkpoint }) => checkpoint)).toEqual(["1", "1"]);
 });
 
-it("a node that does not know the cluster's time refuses a heartbeat", async () => {
-  const node = new SingleNode({ backup: { changeRows: new ChangeRows(() => undefined) } });
+/** Creates a trigger, and resolves to the first heartbeat of a worker. */
+async function firstHeartbeat(node: SingleNode): Promise<SyncRequest> {
   const StreamSpecification = { StreamEnabled: true, StreamViewType: "KEYS_ONLY" };
   await createTable(node, "Orders", "pk:S", { request: { StreamSpecification } });
   const EventSourceArn = (await node.run("DescribeTable", { TableName: "Orders" })).Table.LatestStreamArn;
   const trigger = { FunctionName: "f", EventSourceArn, StartingPosition: "LATEST" };
   const { UUID: id } = await node.run("CreateEventSourceMapping", trigger);
-  const request = { id, name: "f", workerId: "w", sequence: 1, revision: 0, leases: [] };
+  return { id, name: "f", workerId: "w", sequence: 1, revision: 0, leases: [] };
+}
+
+it("a node that does not know the cluster's time refuses a heartbeat", async () => {
+  const node = new SingleNode({ backup: { changeRows: new ChangeRows(() => undefined) } });
+  const request = await firstHeartbeat(node);
   await expect(node.run("SyncSubscription", request)).rejects.toThrow(/cluster's time/);
+});
+
+it("a node that hears of a pause only after it has granted leases lets the worker keep none", async () => {
+  const node = new SingleNode();
+  const request = await firstHeartbeat(node);
+  vi.spyOn(node.tables, "refresh").mockImplementationOnce(() =>
+    node.run("UpdateEventSourceMapping", { UUID: request.id, Enabled: false }),
+  );
+  expect(await node.run("SyncSubscription", request)).toMatchObject({ granted: { length: 8 }, share: 0 });
+});
+
+it("a worker gets its leases while the system group does not answer", async () => {
+  const node = new SingleNode();
+  const request = await firstHeartbeat(node);
+  vi.spyOn(node.tables, "refresh").mockReturnValue(new Promise(() => {}));
+  const response = await runThrough(node.clock, node.run("SyncSubscription", request));
+  expect(response).toMatchObject({ granted: { length: 8 }, share: 8 });
 });
