@@ -9,7 +9,7 @@ import { canEndStream, restoreTtl } from "./finish.js";
 import { addMissingIndexes } from "./indexes.js";
 import { MOVED_BACK_TAG, originTags } from "./origin.js";
 import { entryOf, type ProgressTable, type State } from "./progress-table.js";
-import { changeTags, idOf, setStream, tableOf, tagMapOf, waiting, type Run } from "./run.js";
+import { changeTags, idOf, setStream, tableOf, tagMapOf, viewOf, waiting, type Run } from "./run.js";
 
 /** Returns what `abandon` will do to the target, for the user to agree to. */
 export function consequenceOf({ isExisting, origin, isComplete }: State): string {
@@ -52,8 +52,11 @@ export async function removeStaleMarks(run: Run): Promise<void> {
 
 async function restore(run: Run, progress: ProgressTable, target: TableDescription): Promise<void> {
   const { settings, origin, stream } = progress.state;
-  // Nothing is written to the target before the source's stream is on. Each `detach` ends a stream, and a table can have only so many.
-  if (origin === undefined && stream !== undefined && !(await isEmpty(run))) {
+  // Nothing is written to the target before the source's stream is on.
+  const isWritten = origin === undefined && stream !== undefined;
+  // An interrupted run may have put the stream back. Ending it again would use up the table's streams and policies.
+  const isReattached = settings?.view !== undefined && viewOf(target) === settings.view;
+  if (isWritten && !(isReattached && (await isEmpty(run)))) {
     await detach(run, progress);
     await empty(run, progress, target);
   }

@@ -152,6 +152,16 @@ describe.concurrent("covey migrate --stack", { timeout: IS_LONG ? 1_200_000 : 24
     expect([await stack.items(covey), await stack.settings(covey)]).toEqual([[[]], before]);
   });
 
+  it("gives an empty target its own stream back, in place of one that was turned on by hand", async () => {
+    const stack = await Stack.create("Changed", ["Orders"]);
+    const before = await stack.settings(covey);
+    await stack.migrate({ verify: true });
+    const StreamSpecification = { StreamEnabled: true, StreamViewType: "KEYS_ONLY" } as const;
+    await covey.api.call("UpdateTable", { TableName: "Changed-Orders", StreamSpecification });
+    await stack.migrate({ abandon: true });
+    expect(await stack.settings(covey)).toEqual(before);
+  });
+
   it("does not give up a migration that has finished while it asked, and frees a stack whose progress is gone", async () => {
     const stack = await Stack.create("Asked", ["Carts"]);
     await stack.transact(aws, 1);
