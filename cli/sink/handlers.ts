@@ -3,6 +3,7 @@ import { Connection, lacksTls, NO_TLS, type ConnectionOptions, type FollowedOpti
 import { CommandError } from "../command-context.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
+import { ObjectStoreError } from "../../core/object-store.js";
 import { StartError } from "../../core/start-error.js";
 import { NO_LIMIT, type SINK_KINDS } from "../../core/subscriptions/subscription.js";
 import { SystemClock } from "../../core/system.js";
@@ -77,6 +78,12 @@ export function run(
   return runWorker({ name, options, start });
 }
 
+function startProblem({ message, cause }: Error, nodes: string): string {
+  const isOfCluster = cause instanceof CoveyError && !(cause instanceof ObjectStoreError);
+  if (!isOfCluster || !lacksTls(cause)) return message;
+  return `cannot connect to ${nodes}: ${nodes.includes(",") ? "at one of them, " : ""}${NO_TLS}`;
+}
+
 /** Runs a worker as this process: with its log, its metrics, and an exit code when it is stopped or has ended. */
 export async function runWorker({ name, options, start, isHung }: Worker): Promise<void> {
   const { nodes, metricsHost: host, metricsPort: port } = options;
@@ -106,8 +113,7 @@ export async function runWorker({ name, options, start, isHung }: Worker): Promi
     metrics?.close();
     connection?.stop();
     if (!(error instanceof StartError || error instanceof CommandError)) throw error;
-    const isPlain = error.cause instanceof CoveyError && lacksTls(error.cause);
-    process.stderr.write(`covey: ${isPlain ? `cannot connect to ${nodes}: ${NO_TLS}` : error.message}\n`);
+    process.stderr.write(`covey: ${startProblem(error, nodes)}\n`);
     process.exitCode = EXIT_CANNOT_START;
     return;
   }
