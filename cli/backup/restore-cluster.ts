@@ -121,7 +121,7 @@ class Restore {
     for (const { name, backup } of this.tables.filter(({ settings }) => settings.includes("triggers")))
       this.#context.note(
         isPoint(backup!)
-          ? `changes that the triggers of table "${name}" had not handled are among their failures: see "covey trigger list"`
+          ? `changes that the triggers of table "${name}" had not handled are among their failures, unless older than the last gap in its point-in-time recovery: see "covey trigger list"`
           : `table "${name}" had no point-in-time recovery, so its triggers never get the changes that they had not handled`,
       );
   }

@@ -2,6 +2,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { pause } from "../../core/async/pause.js";
 import { CoveyError } from "../../core/errors.js";
+import { PartitionChanges } from "../../database/backup/partition-changes.js";
 import { decodeCommand } from "../../database/commands/write-command.js";
 import type { ChangeEvent } from "../../sinks/change-event.js";
 import { FunctionWorker } from "../../sinks/function/function-worker.js";
@@ -56,6 +57,21 @@ async function replay(cluster: Cluster, id: string, functionName: string): Promi
     (await subscriptions.statuses()).every(({ isReplaying }) => !isReplaying),
   );
   return seen;
+}
+
+/** Starts a transaction whose finishes take 20 seconds. */
+function transactSlowly({ node }: Cluster) {
+  const { clock, partitions } = node;
+  const write = partitions.write.bind(partitions);
+  vi.spyOn(partitions, "write").mockImplementation(async (partition, bytes, options) => {
+    const command = decodeCommand(bytes);
+    if (command.kind === "transaction" && command.step === "finish")
+      await pause(clock, 20_000, new AbortController().signal);
+    return await write(partition, bytes, options);
+  });
+  const ids = ["a", "b", "c", "d", "e", "f"];
+  const TransactItems = ids.map((S) => ({ Put: { TableName, Item: { id: { S } } } }));
+  return { ids, transaction: node.run("TransactWriteItems", { TransactItems }) };
 }
 
 it("a restore brings back triggers with their failures, and adds the changes that each had not handled", async () => {
@@ -133,21 +149,12 @@ it("a restore adds an unhandled change although the clocks of its partition were
 
 it("a restore adds an unhandled change of a transaction that was applied long after its decision", async () => {
   const { old, lose } = twoClusters();
-  const { clock, partitions } = old.node;
+  const { clock } = old.node;
   await old.create(TableName, { StreamSpecification });
   const id = await createTrigger(old, "book");
   const { seen, stop } = await serve(old, "book");
   await runFor(clock, 20_000);
-  const write = partitions.write.bind(partitions);
-  vi.spyOn(partitions, "write").mockImplementation(async (partition, bytes, options) => {
-    const command = decodeCommand(bytes);
-    if (command.kind === "transaction" && command.step === "finish")
-      await pause(clock, 20_000, new AbortController().signal);
-    return await write(partition, bytes, options);
-  });
-  const ids = ["a", "b", "c", "d", "e", "f"];
-  const TransactItems = ids.map((S) => ({ Put: { TableName, Item: { id: { S } } } }));
-  const transaction = old.node.run("TransactWriteItems", { TransactItems });
+  const { ids, transaction } = transactSlowly(old);
   // The partition that decides applies its items at once.
   await runFor(clock, 10_000);
   await stop();
@@ -191,7 +198,8 @@ it("a restore adds a change that was given up before the table of failures could
   const { old, lose } = twoClusters();
   await old.create(TableName, { StreamSpecification });
   const unavailable = new CoveyError("ServiceUnavailable", "no base can be made");
-  vi.spyOn(old.node.database.backup.changes, "scanItems").mockRejectedValue(unavailable);
+  const scans = vi.spyOn(PartitionChanges.prototype, "scanItems").mockRejectedValue(unavailable);
+  onTestFinished(() => scans.mockRestore());
   const id = await createTrigger(old, "book", { MaximumRetryAttempts: 0 });
   const { stop } = await serve(old, "book", "bad");
   await old.put(TableName, "bad");
